@@ -137,6 +137,8 @@ fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
         let segments: Vec<&str> = path.segments.iter().map(String::as_str).collect();
         let message = match segments[..] {
             [] | ["*"] => "the whole crate is imported: name the layer".to_owned(),
+            // Old data has to be read, and Share's preview has a released field of this type.
+            ["compat", "stored", ..] | ["compat", "story", "Voice"] => return None,
             ["compat", ..] => {
                 "compat holds the paths of an earlier release: import from the item's layer"
                     .to_owned()
@@ -219,7 +221,7 @@ fn opens_children(tokens: &[Token]) -> bool {
 }
 
 fn browser_crates(file: &str, tokens: &[Token]) -> Vec<Violation> {
-    let is_component = file.starts_with("") && file.contains("/component");
+    let is_component = file.contains("/component");
     if is_component || BROWSER_PATHS.iter().any(|prefix| file.starts_with(prefix)) {
         return Vec::new();
     }

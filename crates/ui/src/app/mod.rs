@@ -36,7 +36,8 @@ use crate::model::selection::Panel;
 use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};
 use crate::platform::{browser, crash_journal};
-use crate::runtime::driver::{PageModel, Runtime, prepare};
+use crate::runtime::controller::{PageModel, Sidebar};
+use crate::runtime::driver::{Runtime, prepare};
 use crate::widgets::press::{on, press};
 use std::rc::Rc;
 use tool::ToolHost;
@@ -146,11 +147,9 @@ pub fn App() -> Html {
         }
     };
     let has_workspace = view_state.workspace && page.compare.is_none() && page.race.is_none();
-    // Compare's guided steps through a double spend have their own two buttons, so the suggested
-    // actions and the timeline are hidden.
-    let has_steps = page.compare.as_ref().is_some_and(|view| view.options.step.is_some());
-    let shows_actions = !has_steps && page.comparison.is_none();
-    let offered = if shows_actions { page.narration.actions.as_ref() } else { None };
+    let has_steps = page.has_compare_steps();
+    let offered = page.actions.as_ref();
+    let tour = page.narration.step().map(|step| &step.tour);
     // These classes tell the stylesheets what is shown. With `:has()` instead, the browser would
     // search the whole page in every frame.
     let class = classes!(
@@ -160,20 +159,23 @@ pub fn App() -> Html {
         page.race.as_ref().map(|_| "racing"),
         has_steps.then_some("in-steps"),
         page.share.as_ref().is_some_and(|share| share.preview.is_some()).then_some("previewing"),
-        sidebar::panel(page).map(|_| "with-panel"),
+        matches!(page.sidebar, Sidebar::Panel(_)).then_some("with-panel"),
         page.timeline.has_tabs().then_some("branched"),
         page.timeline.is_pair.then_some("two"),
         page.timeline.is_past.then_some("in-past"),
         offered.map(|_| "with-actions"),
-        (page.narration.has_tracker && page.compare.is_none()).then_some("with-tracker"),
-        page.tamper.is_some().then_some("with-tamper"),
-        page.narration.hides_terms.then_some("no-terms"),
-        page.narration.hides_hashes.then_some("no-hashes")
+        (page.narration.has_tracker() && page.compare.is_none()).then_some("with-tracker"),
+        page.state.tampering.is_some().then_some("with-tamper"),
+        tour.is_some_and(|tour| tour.hides_terms).then_some("no-terms"),
+        tour.is_some_and(|tour| tour.hides_hashes).then_some("no-hashes")
     );
     let bank = || {
-        let headline =
-            page.inspector.as_ref().map_or(&page.narration.says, |inspector| &inspector.say);
-        let window = page.views.iter().find_map(ViewModel::window);
+        let headline = page
+            .details
+            .inspector
+            .as_ref()
+            .map_or(page.narration.headline(), |inspector| &inspector.say);
+        let window = page.details.views.iter().find_map(ViewModel::window);
         html! {
             <main key="bank" {class}>
                 { top.clone() }
@@ -185,7 +187,7 @@ pub fn App() -> Html {
                 { sidebar::view(page, &send, &choose) }
                 <>{ for offered.map(|offered| actions(offered, &send)) }</>
                 if has_workspace {
-                    { workspace_view(&page.state, &page.views, headline, &send) }
+                    { workspace_view(&page.state, &page.details.views, headline, &send) }
                 }
                 if !has_steps {
                     { timeline_bar_with_note(&page.timeline, page.playback, page.clock_note, window, &send) }
@@ -244,7 +246,7 @@ fn main_picture(page: &PageModel, send: &Callback<Command>) -> Html {
         } else if let Some(race) = &page.race {
             <Pane name="The race" {send}>{ picture::view(race, Html::default()) }</Pane>
         } else {
-            <WithStrip strip={page.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip>
+            <WithStrip strip={page.details.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip>
         }
     }
 }
@@ -254,7 +256,7 @@ fn cluster_region(page: &PageModel, send: &Callback<Command>) -> Html {
     html! {
         <section id="cluster" class="diagram-pane" aria-label="Cluster">
             <DiagramPane controls={page.controls.clone()} {send} />
-            if let Some(inspector) = page.inspector.as_ref().filter(|_| page.narration.comes_first) {
+            if let Some(inspector) = page.card() {
                 { facts_card(inspector, send) }
             }
             if let Some(shared) = &page.share {

@@ -5,26 +5,27 @@ use super::main_picture;
 use crate::features::sidebar::{AnswerOption, AnswerState};
 use crate::features::timeline::component::TrackView;
 use crate::model::command::Command;
-use crate::runtime::driver::PageModel;
+use crate::runtime::controller::PageModel;
 use crate::widgets::Icon;
 use raftbank_engine::scenario::prose;
 use yew::prelude::*;
 
 pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
-    let quiz = page.narration.ask.as_ref();
+    let (headline, step) = (page.narration.headline(), page.narration.step());
+    let quiz = step.and_then(|step| step.question.as_ref());
     let is_right = |answer: &AnswerOption| answer.state == AnswerState::Right;
     // A question is open until its right answer is revealed.
     let is_open = quiz.is_some_and(|(_, answers)| !answers.iter().any(is_right));
     html! {
         <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
             <aside aria-label="Sidebar" aria-live="polite">
-                <h1 class="headline">{ prose::plain(&page.narration.says) }</h1>
-                if let Some(result) = &page.narration.feedback {
+                <h1 class="headline">{ prose::plain(headline) }</h1>
+                if let Some(result) = step.and_then(|step| step.tour.feedback.as_ref()) {
                     <p class="slide-result">{ result }</p>
                 }
                 if let Some((question, answers)) = quiz {
                     // A caption may already end with the question.
-                    <p class={if page.narration.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
+                    <p class={if headline.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
                     <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|answer| option(answer, is_open)) }</ol>
                 }
             </aside>

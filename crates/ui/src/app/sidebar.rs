@@ -1,4 +1,4 @@
-//! Renders the sidebar: a comparison of branches, an open panel, or else its [`Content`].
+//! Renders the [`Sidebar`] that the controller has chosen.
 
 use super::{about, help, menu};
 use crate::features::attacks::component as attacks;
@@ -7,184 +7,134 @@ use crate::features::branches::component as branches;
 use crate::features::compare::component::CompareSidebar;
 use crate::features::hand_in::component as hand_in;
 use crate::features::inspector::{InspectorView, in_lesson};
+use crate::features::lesson::component::feedback;
+use crate::features::lesson::page::Means;
+use crate::features::narrator::component::NarrationView;
 use crate::features::search;
 use crate::features::settings::component as settings;
 use crate::features::share::component as share;
-use crate::features::sidebar::Footer;
-use crate::features::sidebar::component::{self, NarrationView};
-use crate::features::sidebar_content::Content;
+use crate::features::sidebar::component::footer;
 use crate::features::tamper;
 use crate::features::timeline::component::play_offer;
 use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
-use crate::model::selection::{Panel, Selection};
 use crate::platform::address::Display;
 use crate::platform::{address, browser};
-use crate::runtime::driver::PageModel;
-use crate::widgets::press::on;
+use crate::runtime::controller::{OpenPanel, PageModel, Sidebar};
 use yew::prelude::*;
 
+/// Renders the sidebar. *Your attacks* has one place below every content, so that *Next* keeps the
+/// focus.
 pub(crate) fn view(
     page: &PageModel,
     send: &Callback<Command>,
     choose: &Callback<Option<Command>>,
 ) -> Html {
-    let class = classes!("sidebar", panel(page).map(|_| "inspect"));
+    let is_panel = matches!(page.sidebar, Sidebar::Panel(_));
+    let attacks = match &page.sidebar {
+        Sidebar::Ending(ending) => Some(attacks::ending(ending, send)),
+        _ => page.attacks.as_ref().map(|panel| attacks::region(panel, send)),
+    };
+    // The list of banks shows the notice itself, because its end can be far out of view.
+    let has_notice = matches!(page.sidebar, Sidebar::Panel(OpenPanel::Banks(_)));
     html! {
-        <aside {class} aria-label="Sidebar">
+        <aside class={classes!("sidebar", is_panel.then_some("inspect"))} aria-label="Sidebar">
+            if let Some(title) = page.sandbox_line() { { attacks::sandbox(title, send) } }
             { content(page, send, choose) }
-            // The list of banks shows the notice itself, because its end can be far out of view.
-            if let Some(notice) = page.notice.as_ref().filter(|_| page.banks.is_none()) {
+            { attacks.unwrap_or_default() }
+            if let Some(notice) = page.notice.as_ref().filter(|_| !has_notice) {
                 <p class="notice" role="alert">{ &**notice }</p>
             }
         </aside>
     }
 }
 
-/// Returns the panel to show in the sidebar. The menu is one only on a phone; elsewhere it is an
-/// overlay.
-pub(crate) fn panel(page: &PageModel) -> Option<Panel> {
-    page.state.look.panel.filter(|panel| *panel != Panel::Menu || page.is_phone)
-}
-
 fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
-    if let Some(list) = &page.banks {
-        let notice = page.notice.as_deref();
-        let context = banks::Context { status: &page.status, notice, seed: page.settings.seed };
-        return banks::panel(list, &context, send);
-    }
-    if let Some(comparison) = &page.comparison {
-        return branches::differences(comparison, send);
-    }
-    match panel(page) {
-        Some(Panel::Menu) => menu::sheet(choose),
-        Some(Panel::Share) => match &page.share {
-            Some(shared) => share::panel(shared, send),
-            None => Html::default(),
-        },
-        Some(Panel::HandIn) => match &page.state.hand_in {
-            Some(form) => hand_in::panel(form, page.is_phone, send),
-            None => Html::default(),
-        },
-        Some(Panel::Keys) => help::shortcuts(send),
-        Some(Panel::Help) => help::legend(&page.status, send),
-        Some(Panel::About) => about::panel(send),
-        Some(Panel::Glossary) => help::glossary(send),
-        Some(_) => match &page.settings_view {
-            Some(view) => settings::panel(view, send),
-            None => Html::default(),
-        },
-        None => with_attacks(page, send),
-    }
-}
-
-/// Renders the sidebar while no panel is open. *Your attacks* has one place below every content, so
-/// that *Next* keeps the focus.
-fn with_attacks(page: &PageModel, send: &Callback<Command>) -> Html {
-    let panel = page.attacks.as_ref().filter(|_| page.search.is_none());
-    let ending = panel.and(page.ending.as_deref());
-    html! {
-        <>
-            if let Some(title) = &page.sandbox { { attacks::sandbox(title, send) } }
-            if ending.is_none() { { main_content(page, send) } }
-            if let Some(panel) = panel { { attacks::region(panel, ending, send) } }
-        </>
-    }
-}
-
-fn main_content(page: &PageModel, send: &Callback<Command>) -> Html {
-    let content = Content::of(&page.narration, page.inspector.as_ref(), page.tamper.as_deref());
-    if let Content::Tamper(panel) = content {
-        let foot = &page.narration.foot;
-        return html! {
+    let narration = &page.narration;
+    match &page.sidebar {
+        Sidebar::Panel(OpenPanel::Banks(list)) => {
+            let notice = page.notice.as_deref();
+            let context = banks::Context { status: &page.status, notice, seed: page.settings.seed };
+            banks::panel(list, &context, send)
+        }
+        Sidebar::Panel(OpenPanel::Settings(view)) => settings::panel(view, send),
+        Sidebar::Panel(OpenPanel::HandIn(form)) => hand_in::panel(form, page.is_phone, send),
+        Sidebar::Panel(OpenPanel::Share) => {
+            page.share.as_ref().map(|shared| share::panel(shared, send)).unwrap_or_default()
+        }
+        Sidebar::Panel(OpenPanel::Menu) => menu::sheet(choose),
+        Sidebar::Panel(OpenPanel::Keys) => help::shortcuts(send),
+        Sidebar::Panel(OpenPanel::Help) => help::legend(&page.status, send),
+        Sidebar::Panel(OpenPanel::About) => about::panel(send),
+        Sidebar::Panel(OpenPanel::Glossary) => help::glossary(send),
+        Sidebar::Branches(comparison) => branches::differences(comparison, send),
+        Sidebar::Tamper(panel) => html! {
             <>
                 { score(page) }
                 { tamper::component::panel(panel, send) }
                 if page.offers_play() { { play_offer(send) } }
-                if foot.steps.is_some() { { component::footer(foot, send) } }
+                if let Some(step) = narration.step() { { footer(&step.footer, send) } }
             </>
-        };
-    }
-    let tracker = || {
-        html! {
+        },
+        // A challenge keeps its goal and its score above the selection.
+        Sidebar::Inspector { inspector, has_tracker } => html! {
             <>
-                <TrackerView tracker={page.tracker.clone()} {send} />
-                if page.offers_play() { { play_offer(send) } }
-            </>
-        }
-    };
-    let is_request = matches!(page.state.look.selection, Some(Selection::Request(_)))
-        && page.state.why.is_none();
-
-    // The selection replaces the narration. A challenge keeps its goal and its score above it.
-    if let Content::Inspector(inspector) = content {
-        return html! {
-            <>
-                if page.narration.acts_in_diagram() {
-                    <p class="aim"><b>{ "Your goal: " }</b>{ &page.narration.says }</p>
-                    { component::feedback(&page.narration, send) }
+                if let Some(challenge) = narration.challenge().filter(|challenge| challenge.means == Means::Diagram) {
+                    <p class="aim"><b>{ "Your goal: " }</b>{ &challenge.headline }</p>
+                    { feedback(challenge, send) }
                 }
                 { score(page) }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} shows_trace={page.state.is_explaining} {send}>
-                    { is_request.then(tracker).unwrap_or_default() }
+                    if *has_tracker { { tracker(page, send) } }
                 </InspectorView>
             </>
-        };
-    }
-
-    if let Content::InspectorInLesson(inspector) = content {
-        return html! {
+        },
+        Sidebar::Message(inspector) => {
+            let (title, headline, _) = narration.frame();
+            // The message would hide the lesson's next step.
+            let deselecting =
+                send.reform(|command| Command::All(vec![Command::Select(None), command]));
+            html! {
+                <>
+                    if !narration.is_lesson() {
+                        <p class="aim"><b>{ &title.text }{ ": " }</b>{ headline }</p>
+                    }
+                    { in_lesson(inspector, send) }
+                    if let Some(step) = narration.step() { { footer(&step.footer, &deselecting) } }
+                </>
+            }
+        }
+        Sidebar::Compare(view) => html! { <CompareSidebar view={view.clone()} {send} /> },
+        Sidebar::Search(view) => search::component::panel(view, page.time, send),
+        // It is rendered in the place of *Your attacks*.
+        Sidebar::Ending(_) => Html::default(),
+        Sidebar::Narration => html! {
             <>
-                if !page.narration.is_lesson() {
-                    <p class="aim"><b>{ &page.narration.who }{ ": " }</b>{ &page.narration.says }</p>
+                <NarrationView narration={narration.clone()} marking={page.marking.clone()} {send}>
+                    if narration.has_tracker() { { tracker(page, send) } }
+                </NarrationView>
+                if page.display == Display::Embed && narration.step().is_none() {
+                    <a class="button" target="_blank" rel="noopener" href={address::with_display(&browser::address(), Display::Page)}>{ "Open in Raftbank" }</a>
                 }
-                { in_lesson(inspector, send) }
-                { lesson_buttons(&page.narration.foot, send) }
             </>
-        };
+        },
     }
-    if let Some(view) = page.compare.as_ref().filter(|view| !view.is_in_lesson && !page.has_message)
-    {
-        return html! { <CompareSidebar view={view.clone()} {send} /> };
-    }
-    if let Some(view) = &page.search {
-        return search::component::panel(view, page.time, send);
-    }
+}
+
+fn tracker(page: &PageModel, send: &Callback<Command>) -> Html {
     html! {
         <>
-            <NarrationView voice={page.narration.clone()} is_explaining={page.state.is_explaining} {send}>
-                if page.narration.has_tracker {
-                    { tracker() }
-                }
-            </NarrationView>
-            if page.display == Display::Embed && page.narration.foot.steps.is_none() {
-                <a class="button" target="_blank" rel="noopener" href={whole_page()}>{ "Open in Raftbank" }</a>
-            }
+            <TrackerView tracker={page.tracker.clone()} {send} />
+            if page.offers_play() { { play_offer(send) } }
         </>
     }
 }
 
 /// Renders a challenge's running counts above a panel that hides the challenge.
 fn score(page: &PageModel) -> Html {
-    let counters = &page.narration.counters;
     html! {
-        if !counters.is_empty() {
-            <p class="aim score">{ for counters.iter().map(|(number, label)| html! { <span><b>{ number }</b>{ " " }{ *label }</span> }) }</p>
+        if let Some(challenge) = page.narration.challenge().filter(|challenge| !challenge.counters.is_empty()) {
+            <p class="aim score">{ for challenge.counters.iter().map(|(number, label)| html! { <span><b>{ number }</b>{ " " }{ *label }</span> }) }</p>
         }
     }
-}
-
-/// Renders a lesson's Back and Next below a selected network message. They also deselect it,
-/// because it would hide the next step.
-fn lesson_buttons(foot: &Footer, send: &Callback<Command>) -> Html {
-    let deselecting = on(send.clone(), |send, command| {
-        send.emit(Command::Select(None));
-        send.emit(command);
-    });
-    html! { if foot.steps.is_some() { { component::footer(foot, &deselecting) } } }
-}
-
-/// Returns the current address in full-page mode.
-fn whole_page() -> String {
-    address::with_display(&browser::address(), Display::Page)
 }

@@ -6,7 +6,7 @@ use crate::features::banks::component::status_button;
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::{Panel, Selection};
 use crate::platform::address::{Display, Tool};
-use crate::runtime::driver::PageModel;
+use crate::runtime::controller::PageModel;
 use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
 use crate::widgets::press::press;
@@ -30,7 +30,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let shows_bank = page.tool.is_none();
     // On a phone a warning would displace the invitation, and a sandbox says what is amiss in it.
     let shows_warnings = shows_bank && !(page.is_phone && page.sandbox.is_some());
-    let off = if shows_warnings { page.narration.rules_off } else { 0 };
+    let off = if shows_warnings { page.rules_off } else { 0 };
 
     // A button of the navigation is pressed while its part is shown.
     let is_learning = match &page.tool {

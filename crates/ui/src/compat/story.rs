@@ -1,17 +1,22 @@
 //! The items of `ui::story` in release 0.1.1: the sidebar's narration and the lesson player. They
 //! keep their old names here, so that code written for that release still compiles.
 
+#[cfg(target_arch = "wasm32")]
+pub mod component;
 pub mod guest;
 mod teller;
+mod voice;
 
 use crate::features::lesson::player::LessonPlayer;
+use crate::features::narrator::Narration;
 use raftbank_sim::sim::Simulation;
 
 pub use crate::features::sidebar::{
     AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
-    Footer as Foot, FooterButton as Way, Narration as Voice, Signed, Suggestion as Deed, Tone,
+    Footer as Foot, FooterButton as Way, Signed, Suggestion as Deed, Tone,
 };
 pub use teller::{Scene, Teller, Tempo};
+pub use voice::Voice;
 
 /// Returns the headline's claim about the cluster's leadership, which is the same at every speed.
 pub fn claims(simulation: &Simulation, _speed: Tempo) -> Vec<Claim> {
@@ -23,11 +28,21 @@ pub mod announce {
 }
 
 pub mod banner {
-    pub use crate::features::sidebar::banner::{Banner, footer as news, refused, urgent};
+    use super::{Narration, Voice};
+    use crate::features::sidebar::banner;
+    pub use crate::features::sidebar::banner::{Banner, footer as news};
+
+    pub fn urgent(banners: &[Banner]) -> Option<Voice> {
+        banner::urgent(banners).map(Narration::Notice).map(Voice::of)
+    }
+
+    pub fn refused(banners: &[Banner]) -> Option<Voice> {
+        banner::refused(banners).map(Narration::Notice).map(Voice::of)
+    }
 }
 
 pub mod deeds {
-    use crate::features::sidebar::{Actions, Claim, Slot, Suggestion};
+    use crate::features::sidebar::{Actions, Claim, Suggestion};
     use raftbank_sim::sim::World;
     use raftbank_sim::trace::Trace;
 
@@ -36,12 +51,18 @@ pub mod deeds {
     /// Returns those of the sidebar's three actions that are possible now.
     pub fn of(world: &World, _claim: &Claim, _looks_back: bool) -> Vec<Suggestion> {
         let actions = Actions::of(world, &Trace::new(1));
-        actions.slots.into_iter().filter_map(Slot::into_suggestion).collect()
+        actions.slots.into_iter().filter(|slot| slot.command.is_some()).collect()
     }
 }
 
 pub mod promise {
-    pub use crate::features::sidebar::violation::{describe as says, first, narration as voice};
+    use super::{Narration, Simulation, Voice};
+    use crate::features::sidebar::violation::alarm;
+    pub use crate::features::sidebar::violation::{describe as says, first};
+
+    pub fn voice(simulation: &Simulation, found: &raftbank_sim::check::Violation) -> Voice {
+        Voice::of(Narration::Alarm(alarm(simulation, found, &Default::default())))
+    }
 }
 
 pub mod reader {
@@ -51,7 +72,12 @@ pub mod reader {
 }
 
 pub mod receipt {
-    pub use crate::features::sidebar::receipt::narration as voice;
+    use super::{Narration, Voice};
+    use crate::features::sidebar::receipt::report;
+
+    pub fn voice(world: &raftbank_sim::sim::World, text: &str) -> Voice {
+        Voice::of(Narration::Receipt(report(world, text)))
+    }
 }
 
 pub mod trial {
@@ -66,19 +92,7 @@ pub mod words {
     pub use raftbank_text::plural as by;
 }
 
-#[cfg(target_arch = "wasm32")]
-pub mod component {
-    pub use crate::features::sidebar::component::{NarrationView as Speaker, Props};
-}
-
 // Methods that have been renamed since.
-
-impl Voice {
-    #[deprecated(note = "renamed to `acts_in_diagram`")]
-    pub fn acts_in_picture(&self) -> bool {
-        self.acts_in_diagram()
-    }
-}
 
 impl LessonPlayer {
     #[deprecated(note = "renamed to `progress`")]

@@ -21,7 +21,6 @@ pub(crate) mod search;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod sidebar;
-pub(crate) mod sidebar_content;
 pub(crate) mod tamper;
 pub mod timeline;
 pub(crate) mod tracker;

@@ -3,10 +3,10 @@
 use super::Voice;
 use super::guest::Guest;
 use crate::features::lesson::player::LessonPlayer;
-use crate::features::narrator::NarrationInput;
-pub use crate::features::narrator::Narrator as Teller;
+use crate::features::narrator::{NarrationInput, Narrator};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::{Actions, rules};
 use crate::model::queries::breaches::Breaches;
 use crate::platform::address::Display;
 use raftbank_sim::sim::Simulation;
@@ -46,8 +46,16 @@ impl Tempo {
     pub const STILL: Self = Self { us_per_ms: 0 };
 }
 
+/// Chooses the sidebar's contents, and remembers what the visitor has seen.
+#[derive(Clone, Debug, Default)]
+pub struct Teller {
+    pub recovery: Option<String>,
+    pub checked: Option<usize>,
+    pub receipt: Option<Voice>,
+    narrator: Narrator,
+}
+
 impl Teller {
-    #[deprecated(note = "the page no longer uses this")]
     pub fn voice(&mut self, scene: &Scene) -> Voice {
         let kind = match (scene.lesson, scene.guest) {
             (Some(player), _) => RunKind::Lesson(Box::new(player.clone())),
@@ -66,18 +74,29 @@ impl Teller {
             looks_back: scene.looks_back,
             is_playing: scene.tempo != Tempo::STILL,
             at_ms: scene.at_ms,
-            banners: scene.banners,
+            banners: scene.banners.to_vec(),
             loading: scene.opening.clone(),
-            undoable: scene.undone,
+            undoable: scene.undone.map(str::to_owned),
             can_save: true,
             earlier_breaches: &Breaches::default(),
             is_explaining: false,
         };
-        self.narration(&input)
+        self.narrator.recovery.clone_from(&self.recovery);
+        self.narrator.checked = self.checked;
+        self.narrator.undo_offer = self.narrator.next_undo_offer(&input);
+        let narration = self.narrator.narration(&input);
+        let receipt = self.receipt.clone().filter(|_| scene.opening.is_none());
+        let (world, trace) = (scene.simulation.world(), scene.simulation.trace());
+        Voice {
+            actions: narration.has_actions(&kind).then(|| Actions::of(world, trace)),
+            rules_off: rules::missing(world.config().rules).count(),
+            is_about_raft: narration.is_lesson() && kind.is_about_raft(),
+            ..receipt.unwrap_or_else(|| Voice::of(narration))
+        }
     }
 
-    #[deprecated(note = "the page no longer uses this")]
     pub fn hear(&mut self, event: EventId) {
-        self.dismiss(event);
+        self.narrator.dismiss(event);
+        self.checked = None;
     }
 }

@@ -7,48 +7,51 @@ use crate::model::selection;
 use crate::widgets::press::press;
 use yew::prelude::*;
 
-/// Renders the list, or the `ending` in its place. Both have their main button in the same element,
-/// so that it keeps the focus.
-pub(crate) fn region(panel: &Panel, ending: Option<&Ending>, send: &Callback<Command>) -> Html {
+pub(crate) fn region(panel: &Panel, send: &Callback<Command>) -> Html {
     let Panel { title, score, next, extent } = panel;
-    let (class, rows) = match (ending, extent) {
-        (Some(ending), _) => ("attacks is-ending", &ending.rows[..]),
-        (None, Extent::List) => ("attacks is-list", &score.rows[..]),
-        (None, Extent::NewestRow) => {
+    let (class, rows) = match extent {
+        Extent::List => ("attacks is-list", &score.rows[..]),
+        Extent::NewestRow => {
             ("attacks is-brief", &score.rows[score.rows.len().saturating_sub(1)..])
         }
-        (None, Extent::CountOnly) => ("attacks is-brief", &[][..]),
+        Extent::CountOnly => ("attacks is-brief", &[][..]),
     };
     let tone = if score.has_lost { "is-lost" } else { "is-survived" };
-    let share = Command::Show(Some(selection::Panel::Share));
-    let main_button = match ending {
-        Some(_) => Some(compare_button(send)),
-        None => next.as_ref().map(|offer| next_button(offer, send)),
-    };
     html! {
         <section {class} aria-label={*title}>
-            if let Some(Ending { headline: [survived, lost], .. }) = ending {
-                <h1 class="headline">{ survived }{ " " }<span>{ lost }</span></h1>
-            } else {
-                <h2>{ *title }{ " " }<em class={classes!((!score.rows.is_empty()).then_some(tone))}>{ score.summary() }</em></h2>
-            }
+            <h2>{ *title }{ " " }<em class={classes!((!score.rows.is_empty()).then_some(tone))}>{ score.summary() }</em></h2>
             if !rows.is_empty() {
                 <ol>{ for rows.iter().map(row) }</ol>
             }
-            if let Some(note) = ending.and_then(|ending| ending.note.as_ref()) {
-                <p>{ note }</p>
-            }
-            if let Some(button) = main_button {
-                <div class={if ending.is_some() { "ways-on" } else { "next-attack" }}>
-                    { button }
-                    if ending.is_some() {
-                        <button type="button" class="button" onclick={press(send, Command::Select(None))}>{ "Keep playing" }</button>
-                        <button type="button" class="why" onclick={press(send, share)}>{ "Share your bank" }</button>
-                    }
-                </div>
-            }
+            { next.as_ref().map(|offer| buttons("next-attack", next_button(offer, send), Html::default())).unwrap_or_default() }
         </section>
     }
+}
+
+/// Renders the ending, which takes the region's place.
+pub(crate) fn ending(ending: &Ending, send: &Callback<Command>) -> Html {
+    let Ending { headline: [survived, lost], rows, note } = ending;
+    let onclick = press(send, Command::Compare(CompareCommand::Steps));
+    let compare = html! { <button type="button" class="button go" {onclick}>{ "Compare with Bitcoin" }</button> };
+    let others = html! {
+        <>
+            <button type="button" class="button" onclick={press(send, Command::Select(None))}>{ "Keep playing" }</button>
+            <button type="button" class="why" onclick={press(send, Command::Show(Some(selection::Panel::Share)))}>{ "Share your bank" }</button>
+        </>
+    };
+    html! {
+        <section class="attacks is-ending" aria-label="Your attacks">
+            <h1 class="headline">{ survived }{ " " }<span>{ lost }</span></h1>
+            <ol>{ for rows.iter().map(row) }</ol>
+            if let Some(note) = note { <p>{ note }</p> }
+            { buttons("ways-on", compare, others) }
+        </section>
+    }
+}
+
+/// Renders the last row of both. *Next* and its successor are one element, which keeps the focus.
+fn buttons(class: &'static str, main: Html, others: Html) -> Html {
+    html! { <div {class}>{ main }{ others }</div> }
 }
 
 /// Renders the line that names a sandbox, with the way out of it.
@@ -79,9 +82,4 @@ fn next_button(offer: &Offer, send: &Callback<Command>) -> Html {
             <span>{ "Next" }</span>{ " " }<b>{ &offer.label }</b>
         </button>
     }
-}
-
-fn compare_button(send: &Callback<Command>) -> Html {
-    let compare = press(send, Command::Compare(CompareCommand::Steps));
-    html! { <button type="button" class="button go" onclick={compare}>{ "Compare with Bitcoin" }</button> }
 }

@@ -95,7 +95,6 @@ impl BankList {
     }
 
     /// Warns that the browser may evict the banks, unless the list has a more pressing problem.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn warning_of_eviction(self) -> Self {
         let warning = "This browser may delete your banks, for example when it runs short of space. \
                        Download those that matter.";

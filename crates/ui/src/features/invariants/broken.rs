@@ -18,7 +18,8 @@ pub(super) fn check(simulation: &Simulation, page: &Page) -> Checked {
 /// Checks that an alarm names each server that was made to lie or was edited before it.
 fn alarm(simulation: &Simulation) -> Checked {
     let Some(found) = violation::first(simulation) else { return Ok(()) };
-    let (_, blame) = violation::narration(simulation, found).because.unwrap_or_default();
+    let blame =
+        violation::alarm(simulation, found, &Default::default()).explanation.unwrap_or_default();
     for stamped in simulation.world().actions().iter().filter(|stamped| stamped.at <= found.at) {
         if let ActionKind::Lie { server, trick: Some(_) } | ActionKind::Edit { server, .. } =
             stamped.action.kind()

@@ -57,7 +57,7 @@ impl Page {
         let diagram = ClusterDiagram::on_page(bank.shown(), &state.look, emphasis, context, None);
         Self {
             headline: Headline::of(bank.shown().world()),
-            tracker: (*Follower::default().tracker(bank)).clone(),
+            tracker: (*Follower::default().updated(bank)).clone(),
             attacks: attacks::score(bank),
             motion: Motion::of(bank.shown(), &diagram),
             diagram,

@@ -5,9 +5,12 @@ mod challenge;
 pub(crate) mod challenge_progress;
 mod change;
 mod comparison;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod component;
 pub(crate) mod moves;
 pub(crate) mod narration;
 mod onward;
+pub(crate) mod page;
 pub(crate) mod player;
 mod review;
 pub(crate) mod step_view;

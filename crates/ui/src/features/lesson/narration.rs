@@ -1,10 +1,11 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
+use super::page::{LessonPage, StepPage, SummaryPage, TourGuidance};
 use super::player::{LessonPlayer, Phase};
 use super::{challenge, comparison, onward, review, topic, tour};
 use crate::features::sidebar::{
-    AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Footer, FooterButton, Narration,
-    Suggestion, Tone, rules,
+    AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Footer, FooterButton, Suggestion, Title,
+    Tone, rules,
 };
 use crate::model::command::{Command, LessonCommand};
 use crate::model::selection::Panel;
@@ -14,32 +15,34 @@ use raftbank_bank::base::Rule;
 use raftbank_engine::scenario::{Answer, Question, Step};
 use raftbank_sim::sim::Simulation;
 
-/// Builds the narration for the lesson's current step. Returns `None` once the visitor has left the
-/// script by acting.
-pub(crate) fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narration> {
+/// Builds the lesson's current page. Returns `None` once the visitor has left the script by acting.
+pub(crate) fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<LessonPage> {
     if player.is_away() {
         return None;
     }
-    let narration = match (player.step(), player.progress()) {
-        (Some(step), _) => match player.tour() {
+    // Only a solution that came in a link has a grade.
+    let graded = player.grade().zip(player.playback().challenge.as_ref());
+    Some(match (player.step(), player.progress()) {
+        (Some(step), _) => LessonPage::Step(match player.tour() {
             Some(progress) => tour::narration(of_step(player, step), player, progress, simulation),
             None => of_step(player, step),
-        },
+        }),
+        (None, Some(_)) if let Some((grade, challenge)) = graded => {
+            LessonPage::Summary(review::narration(player, grade, &challenge.goal))
+        }
         (None, Some(progress)) => {
-            let mut narration = challenge::narration(player, progress, simulation);
-            if narration.tone == Tone::Done {
-                narration.deeds.extend(hand_in(player));
+            let mut page = challenge::narration(player, progress, simulation);
+            if page.title.tone == Tone::Done {
+                page.suggestions.extend(hand_in(player));
             }
-            narration
+            LessonPage::Challenge(page)
         }
         // The lesson is over. If a student's link opened it, their answers replace the summary.
-        (None, None) => match &player.handed_in {
+        (None, None) => LessonPage::Summary(match &player.handed_in {
             Some(work) => review::answers(player, work),
             None => summary(player),
-        },
-    };
-    let leave = Some(("Leave", Command::Return));
-    Some(Narration { leave, is_about_raft: player.is_about_raft(), ..narration })
+        }),
+    })
 }
 
 impl LessonPlayer {
@@ -49,22 +52,23 @@ impl LessonPlayer {
     }
 }
 
-/// Builds the projector's version: a short caption and the question, without buttons.
-pub(crate) fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<Narration> {
-    let caption = player.step().and_then(|step| step.caption.clone());
-    let narration = narration(player, simulation)?;
-    let text = caption.map_or(narration.says, |caption| typeset(&caption));
-    let Narration { ask, counters, lit, goal, is_about_raft, .. } = narration;
-    let kept = Narration { ask, counters, lit, goal, is_about_raft, ..Narration::default() };
-    let feedback = tour::feedback(player, simulation.world());
-    Some(Narration { comes_first: true, says: text, feedback, ..kept })
+/// Builds the projector's version, in which a step has a short caption and no buttons.
+pub(crate) fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<LessonPage> {
+    let mut page = narration(player, simulation)?;
+    if let LessonPage::Step(step) = &mut page {
+        if let Some(caption) = player.step().and_then(|step| step.caption.as_ref()) {
+            step.headline = typeset(caption);
+        }
+        step.tour.feedback = tour::feedback(player, simulation.world());
+        step.footer = Footer::default();
+    }
+    Some(page)
 }
 
 /// Builds the narration of a step: its sentence, its question, and the buttons Back and Next.
-fn of_step(player: &LessonPlayer, step: &Step) -> Narration {
+fn of_step(player: &LessonPlayer, step: &Step) -> StepPage {
     let is_explained = player.phase() == Phase::Explained;
-    let ask = step.question.as_ref().map(|question| ask(player, question));
-    let because = if is_explained { step.question.as_ref() } else { None };
+    let question = step.question.as_ref();
     let is_reading = player.phase() == Phase::Reading;
 
     // At a question, the options are the way on, and Next stays in its place without skipping it.
@@ -74,24 +78,27 @@ fn of_step(player: &LessonPlayer, step: &Step) -> Narration {
     }
     let can_go_back = player.step_index() > 0 || !is_reading;
     let back = can_go_back.then(|| lesson_button("Back", ButtonStyle::Button, LessonCommand::Back));
-    Narration {
-        ask,
-        because: because.map(|question| because_of(question, player.chosen())),
-        foot: Footer {
+    StepPage {
+        title: Title::new(Tone::Name, typeset(player.prepared().title())),
+        headline: typeset(&step.sentence),
+        question: question.map(|question| ask(player, question)),
+        explanation: question
+            .filter(|_| is_explained)
+            .map(|question| explanation(question, player.chosen())),
+        footer: Footer {
             steps: Some((player.step_index(), player.prepared().step_count())),
             ways: back.into_iter().chain([next]).collect(),
             ..Footer::default()
         },
-        lit: step.spotlight.clone(),
-        ..page(player, Tone::Name, typeset(&step.sentence))
+        spotlight: step.spotlight.clone(),
+        tour: TourGuidance::default(),
     }
 }
 
-/// Starts a page of the lesson, under the lesson's title. It takes precedence over the inspector in
-/// the sidebar.
-pub(super) fn page(player: &LessonPlayer, tone: Tone, says: String) -> Narration {
-    let title = typeset(player.prepared().title());
-    Narration { comes_first: true, ..Narration::titled(tone, &title, says) }
+/// Starts a last page, under the lesson's title.
+pub(super) fn last_page(player: &LessonPlayer, tone: Tone, headline: String) -> SummaryPage {
+    let title = Title::new(tone, typeset(player.prepared().title()));
+    SummaryPage { title, headline, ..SummaryPage::default() }
 }
 
 /// Returns the button that goes on. It is called Skip until the step is done.
@@ -117,18 +124,16 @@ fn ask(player: &LessonPlayer, question: &Question) -> (String, Vec<AnswerOption>
 
 /// Returns the verdict on the chosen answer and its explanation. A skipped question gets no
 /// verdict, and the explanation of the right answer.
-fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, String) {
-    let verdict = match chosen {
-        Some(chosen) if chosen == question.right => AnswerVerdict::Right.as_str(),
-        Some(_) => AnswerVerdict::Wrong.as_str(),
-        None => "",
-    };
+fn explanation(question: &Question, chosen: Option<usize>) -> (Option<AnswerVerdict>, String) {
+    let verdict = chosen.map(|chosen| {
+        if chosen == question.right { AnswerVerdict::Right } else { AnswerVerdict::Wrong }
+    });
     let answer = &question.answers[chosen.unwrap_or(question.right)];
     (verdict, typeset(answer.because.as_deref().unwrap_or_default()))
 }
 
 /// Builds the closing summary, with buttons for where to go next.
-fn summary(player: &LessonPlayer) -> Narration {
+fn summary(player: &LessonPlayer) -> SummaryPage {
     let playback = player.playback();
     let back = lesson_button("Back", ButtonStyle::Button, LessonCommand::Back);
     let buttons =
@@ -147,13 +152,13 @@ fn summary(player: &LessonPlayer) -> Narration {
     // A page has one main button.
     let look = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
     let next = next_lesson_button(player).map(|button| FooterButton { look, ..button });
-    Narration {
+    SummaryPage {
         rule,
         offer,
-        deeds: [detour(player), change, hand_in(player)].into_iter().flatten().collect(),
+        suggestions: [detour(player), change, hand_in(player)].into_iter().flatten().collect(),
         note: place,
-        foot: Footer::new("", buttons.into_iter().chain(next).collect()),
-        ..page(
+        footer: Footer::new("", buttons.into_iter().chain(next).collect()),
+        ..last_page(
             player,
             Tone::Done,
             typeset(player.prepared().conclusion().unwrap_or("That is the end.")),

@@ -3,22 +3,19 @@
 //! A student hands in work as a link. Its *first answers* are what the student chose at the first
 //! attempt at each of a lesson's questions. A lesson that is not from the course is identified by
 //! its *fingerprint*, a digest of its text.
-//!
-//! In the sidebar, `Tone::Name` is the neutral style of a lesson's title, and `Tone::Done` that of
-//! a completed lesson. The explanation (`because`) can have a bold lead-in, and the footer a
-//! remark. Both are left empty here.
 
 use super::challenge::listed;
-use super::narration::{lesson_button, page};
+use super::narration::{last_page, lesson_button};
+use super::page::SummaryPage;
 use super::player::{LessonPlayer, Phase, Source};
-use crate::features::sidebar::{ButtonStyle, Footer, Narration, Tone};
+use crate::features::sidebar::{ButtonStyle, Footer, Tone};
 use crate::model::command::LessonCommand;
 use crate::text::typeset::typeset;
 use raftbank_engine::scenario::{Goal, Grade, HandIn, Mark};
 
 /// Builds the verdict. Its headline is fixed text, so that no title or sentence from the link can
 /// imitate it.
-pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> Narration {
+pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> SummaryPage {
     let task = format!("The task: {}", goal.sentence);
 
     // Only a solution to the course's own challenge is shown as done, because a link can bring
@@ -54,12 +51,12 @@ pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> Na
         _ => lesson_button("Watch it", ButtonStyle::Main, LessonCommand::Back),
     };
     let again = lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Again);
-    Narration {
-        because: Some(("", typeset(&because))),
+    SummaryPage {
+        explanation: Some(typeset(&because)),
         moves: listed("The moves", &player.solution_moves()),
         note,
-        foot: Footer::new("", vec![again, watch]),
-        ..page(player, tone, text.to_owned())
+        footer: Footer::new("", vec![again, watch]),
+        ..last_page(player, tone, text.to_owned())
     }
 }
 
@@ -70,9 +67,9 @@ fn name(player: &LessonPlayer) -> String {
 }
 
 /// Marks the first answers in the link that opened the lesson, in place of its summary.
-pub(super) fn answers(player: &LessonPlayer, work: &HandIn) -> Narration {
+pub(super) fn answers(player: &LessonPlayer, work: &HandIn) -> SummaryPage {
     let marks = work.marks(player.prepared());
-    let says = match &marks {
+    let headline = match &marks {
         Ok(marks) => {
             let right = marks.iter().filter(|mark| **mark == Mark::Right).count();
             format!("First answers in this link: {right} of {} right.", marks.len())
@@ -89,10 +86,10 @@ pub(super) fn answers(player: &LessonPlayer, work: &HandIn) -> Narration {
     // answers.
     let take = lesson_button("Back", ButtonStyle::Button, LessonCommand::Back);
     let name = name(player);
-    Narration {
+    SummaryPage {
         moves: (!rows.is_empty()).then_some(("The questions", rows)),
         note: format!("{name}{origin}Anybody can write any name and answers into a link."),
-        foot: Footer::new("", vec![take]),
-        ..page(player, Tone::Name, says)
+        footer: Footer::new("", vec![take]),
+        ..last_page(player, Tone::Name, headline)
     }
 }

@@ -1,8 +1,9 @@
 //! Tests stepping through a lesson and attempting a challenge.
 
+use super::page::{ChallengePage, LessonPage, StepPage, SummaryPage};
 use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
-use crate::features::sidebar::{AnswerState, Narration, Tone};
+use crate::features::sidebar::{AnswerState, AnswerVerdict, Footer, Tone};
 use crate::model::workspace::Tab;
 use crate::testing::end_of;
 use raftbank_bank::base::{Rule, Span};
@@ -26,7 +27,7 @@ const CHALLENGE: &str = "# A claim.\ncluster servers=3 seed=1 leader=S1 Alice=10
     forbid crash S1\nforbid more than 2 cut\n\
     solution\nisolate S1\nrun 3s\n";
 
-fn reader(text: &str) -> LessonPlayer {
+fn open(text: &str) -> LessonPlayer {
     let scenario = Scenario::parse(text).expect("the scenario parses");
     let lesson = Rc::new(prepare_lesson_exactly(&scenario).expect("the scenario plays"));
     LessonPlayer::new(lesson, Source::Text(scenario.fingerprint()), 0)
@@ -37,22 +38,25 @@ fn world_at(player: &LessonPlayer, moment: Moment) -> Simulation {
     end_of(moment.part_of(&player.playback().run))
 }
 
-fn narration(player: &LessonPlayer) -> Narration {
+fn narration(player: &LessonPlayer) -> LessonPage {
     let simulation = world_at(player, player.from());
     narration::narration(player, &simulation).expect("the lesson is open")
 }
 
-fn buttons(narration: &Narration) -> Vec<&str> {
-    narration.foot.ways.iter().map(|button| button.name.as_str()).collect()
+fn buttons(footer: &Footer) -> Vec<&str> {
+    footer.ways.iter().map(|button| button.name.as_str()).collect()
 }
 
 #[test]
 fn a_lesson_is_read_step_by_step() {
-    let mut player = reader(LESSON);
+    let mut player = open(LESSON);
     let steps = player.playback().steps.clone();
-    let one = narration(&player);
-    assert_eq!((one.who.as_str(), one.says.as_str(), one.lit.len()), ("A name", "One.", 2));
-    assert_eq!(buttons(&one), ["Next"]);
+    let one = narration(&player).into_step();
+    assert_eq!(
+        (one.title.text.as_str(), one.headline.as_str(), one.spotlight.len()),
+        ("A name", "One.", 2)
+    );
+    assert_eq!(buttons(&one.footer), ["Next"]);
     assert_eq!(player.proceed(), PlaybackRequest::Play);
     assert_eq!(player.stop(), Some(steps[0].stop));
     assert_eq!(
@@ -63,27 +67,27 @@ fn a_lesson_is_read_step_by_step() {
     assert_eq!(player.stop(), Some(steps[0].to));
     assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay, "the next sentence is read");
 
-    let (_, options) = narration(&player).ask.expect("it asks");
+    let (_, options) = narration(&player).into_step().question.expect("it asks");
     assert!(
         options.iter().all(|option| option.state == AnswerState::Open),
         "nothing is given away"
     );
-    assert_eq!(buttons(&narration(&player)), ["Back", "Next"]);
+    assert_eq!(buttons(&narration(&player).into_step().footer), ["Back", "Next"]);
     assert_eq!(player.answer(0), PlaybackRequest::Play, "an answer lets time pass");
     assert_eq!(player.answer(1), PlaybackRequest::Stay);
     assert_eq!(player.chosen(), Some(0), "the first answer stands");
-    assert_eq!(narration(&player).because, None, "it is not decided yet");
+    assert_eq!(narration(&player).into_step().explanation, None, "it is not decided yet");
     assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay);
-    let two = narration(&player);
-    assert_eq!(two.because, Some(("Not quite.", "S1 is down.".to_owned())));
-    assert_eq!(two.ask.as_ref().expect("it asked").1[1].state, AnswerState::Right);
-    assert_eq!(buttons(&two), ["Back", "Next"]);
+    let two = narration(&player).into_step();
+    assert_eq!(two.explanation, Some((Some(AnswerVerdict::Wrong), "S1 is down.".to_owned())));
+    assert_eq!(two.question.as_ref().expect("it asked").1[1].state, AnswerState::Right);
+    assert_eq!(buttons(&two.footer), ["Back", "Next"]);
 
     assert_eq!(player.proceed(), PlaybackRequest::Rush);
     assert_eq!((player.on_stop_reached(), player.is_done()), (PlaybackRequest::Stay, true));
-    let end = narration(&player);
-    assert_eq!((end.tone, end.says.as_str()), (Tone::Done, "Others take over."));
-    assert_eq!(buttons(&end), ["Back", "Try it yourself"]);
+    let end = narration(&player).into_summary();
+    assert_eq!((end.title.tone, end.headline.as_str()), (Tone::Done, "Others take over."));
+    assert_eq!(buttons(&end.footer), ["Back", "Try it yourself"]);
     assert_eq!(
         (player.stop(), player.proceed()),
         (None, PlaybackRequest::Stay),
@@ -93,7 +97,7 @@ fn a_lesson_is_read_step_by_step() {
 
 #[test]
 fn back_goes_to_the_beginning_of_the_step_and_then_to_the_one_before() {
-    let mut player = reader(LESSON);
+    let mut player = open(LESSON);
     let steps = player.playback().steps.clone();
     let simulation = world_at(&player, player.from());
     while player.step_index() == 0 {
@@ -112,13 +116,17 @@ fn back_goes_to_the_beginning_of_the_step_and_then_to_the_one_before() {
 
 #[test]
 fn next_and_back_cross_from_one_run_into_the_other() {
-    let mut player = reader(
+    let mut player = open(
         "# A claim.\ncluster servers=3 off=persistent-vote\nstep \"Off.\"\nshow chain\nrun 1s\n\
          cluster servers=3\nrun 200ms\nstep \"On.\"\nrun 1s\nknow \"Both.\"\n",
     );
     let runs = player.prepared().runs().to_vec();
     let state = |player: &LessonPlayer| {
-        (narration(player).foot.steps, player.playback().run.config.rules.all_on(), player.view())
+        (
+            narration(player).into_step().footer.steps,
+            player.playback().run.config.rules.all_on(),
+            player.view(),
+        )
     };
     assert_eq!(state(&player), (Some((0, 2)), false, Some(Tab::Chain)));
     assert_eq!(
@@ -137,9 +145,9 @@ fn the_end_offers_only_a_rule_that_the_lesson_never_showed() {
     let offer = |clusters: &[&str]| {
         let run = |off: &&str| format!("cluster servers=3 {off}\nstep \"A.\"\n");
         let text = format!("# A claim.\n{}", clusters.iter().map(run).collect::<String>());
-        let prepared = reader(&text).prepared().clone();
+        let prepared = open(&text).prepared().clone();
         let end = LessonPlayer::new(prepared, Source::Text(String::new()), usize::MAX);
-        narration(&end).rule.map(|(rule, _)| rule)
+        narration(&end).into_summary().rule.map(|(rule, _)| rule)
     };
     assert_eq!(offer(&["off=pre-vote"]), Some(Rule::PreVote));
     assert_eq!(offer(&["off=pre-vote,check-quorum"]), None);
@@ -150,7 +158,7 @@ fn the_end_offers_only_a_rule_that_the_lesson_never_showed() {
 
 #[test]
 fn acting_suspends_the_lesson_until_back_is_pressed() {
-    let mut player = reader(LESSON);
+    let mut player = open(LESSON);
     let simulation = world_at(&player, player.from());
     player.proceed();
     player.act();
@@ -162,29 +170,32 @@ fn acting_suspends_the_lesson_until_back_is_pressed() {
 
 #[test]
 fn a_projector_shows_a_few_words() {
-    let player = reader(LESSON);
+    let player = open(LESSON);
     let simulation = world_at(&player, player.from());
-    let narration = narration::caption(&player, &simulation).expect("the lesson is open");
+    let narration = narration::caption(&player, &simulation).unwrap().into_step();
     assert_eq!(
-        (narration.says.as_str(), narration.lit.len(), buttons(&narration).len()),
+        (narration.headline.as_str(), narration.spotlight.len(), buttons(&narration.footer).len()),
         ("A few words.", 2, 0)
     );
 }
 
 #[test]
-fn a_lesson_on_raft_alone_says_so_at_every_step_and_on_a_projector() {
+fn a_lesson_on_raft_alone_says_so_at_every_step() {
     for (text, is_about_raft) in [
         (library::find("terms").unwrap().text(), true),
         (library::find("stop_the_bank").unwrap().text(), true),
         (library::find(library::TOUR).unwrap().text(), false),
         (LESSON, false),
     ] {
-        let first = reader(text);
+        let first = open(text);
         for step in 0..=first.prepared().step_count() {
             let player = LessonPlayer::new(first.prepared().clone(), first.source().clone(), step);
-            let caption = narration::caption(&player, &world_at(&player, player.from())).unwrap();
-            let shown = [narration(&player).is_about_raft, caption.is_about_raft];
-            assert_eq!(shown, [is_about_raft; 2], "{}, step {step}", first.prepared().title());
+            assert_eq!(
+                player.is_about_raft(),
+                is_about_raft,
+                "{}, step {step}",
+                first.prepared().title()
+            );
         }
     }
 }
@@ -202,7 +213,7 @@ fn run(player: &mut LessonPlayer, simulation: &mut Simulation, span: Span) -> bo
 
 /// Returns a player and a simulation at the start of the challenge.
 fn challenged() -> (LessonPlayer, Simulation) {
-    let mut player = reader(CHALLENGE);
+    let mut player = open(CHALLENGE);
     let simulation = world_at(&player, player.from());
     assert_eq!(player.script(player.from()), [], "no actions are scripted");
     player.begin_attempt(&simulation);
@@ -216,7 +227,7 @@ fn a_challenge_rejects_forbidden_actions() {
     assert!(!progress.allows(&parse_action("crash S1").unwrap()));
     assert!(progress.allows(&parse_action("crash S2").unwrap()));
     for (cut, left) in [("cut S1 -> S2", "link"), ("cut S1 -> S3", "direction of a link")] {
-        let note = narration::narration(&player, &simulation).unwrap().note;
+        let note = narration::narration(&player, &simulation).unwrap().into_challenge().note;
         assert_eq!(note, format!("You can cut one more {left}."));
         assert!(player.progress().unwrap().allows(&parse_action(cut).unwrap()));
         simulation.act(parse_action(cut).unwrap()).unwrap();
@@ -225,7 +236,7 @@ fn a_challenge_rejects_forbidden_actions() {
     }
     assert!(!player.is_away(), "a challenge expects actions");
     assert!(!player.progress().unwrap().allows(&parse_action("cut S2 -> S1").unwrap()));
-    let narrate = narration::narration(&player, &simulation).unwrap().note;
+    let narrate = narration::narration(&player, &simulation).unwrap().into_challenge().note;
     assert_eq!(narrate, "You can cut no more links.");
 }
 
@@ -234,17 +245,17 @@ fn failed_attempts_are_listed_and_success_is_explained() {
     let (mut player, mut simulation) = challenged();
     assert!(run(&mut player, &mut simulation, Span::secs(6)), "its time is up");
     let narrate = |player: &LessonPlayer, simulation: &Simulation| {
-        narration::narration(player, simulation).unwrap()
+        narration::narration(player, simulation).unwrap().into_challenge()
     };
     assert_eq!(narrate(&player, &simulation).feedback.unwrap(), "Time’s up. S1 still leads.");
     assert_eq!(player.restart(&simulation), PlaybackRequest::From(player.from()));
 
     let mut simulation = world_at(&player, player.from());
     player.begin_attempt(&simulation);
-    assert_eq!(buttons(&narrate(&player, &simulation)), ["Give me a hint", "Start again"]);
+    assert_eq!(buttons(&narrate(&player, &simulation).footer), ["Give me a hint", "Start again"]);
     player.hint();
-    let Narration { because, feedback, tries, .. } = narrate(&player, &simulation);
-    assert_eq!(because, Some(("", "Alone.".to_owned())));
+    let ChallengePage { explanation, feedback, tries, .. } = narrate(&player, &simulation);
+    assert_eq!(explanation.unwrap(), "Alone.");
     assert_eq!(
         (feedback.unwrap(), tries.len()),
         ("Last attempt: Time’s up. S1 still leads.".into(), 0)
@@ -254,15 +265,15 @@ fn failed_attempts_are_listed_and_success_is_explained() {
         player.act();
         player.observe(&simulation);
     }
-    let Narration { feedback, tries, .. } = narrate(&player, &simulation);
+    let ChallengePage { feedback, tries, .. } = narrate(&player, &simulation);
     assert_eq!(
         (feedback.unwrap(), tries),
         ("S1 still leads.".into(), vec!["Time’s up. S1 still leads.".into()])
     );
     assert!(run(&mut player, &mut simulation, Span::secs(3)));
     let won = narrate(&player, &simulation);
-    assert_eq!((won.tone, won.because), (Tone::Done, Some(("", "It was alone.".to_owned()))));
-    assert_eq!(won.says, "You did it. It took you two moves.");
+    assert_eq!((won.title.tone, won.explanation), (Tone::Done, Some("It was alone.".to_owned())));
+    assert_eq!(won.headline, "You did it. It took you two moves.");
     let moves: Vec<String> = won.moves.unwrap().1.into_iter().map(|(_, what)| what).collect();
     assert_eq!(moves, ["S3 pauses", "S1 is cut off"]);
     assert_eq!(won.note, "There is a solution with only one move.");
@@ -277,7 +288,7 @@ fn failed_attempts_are_listed_and_success_is_explained() {
 fn only_the_courses_own_challenge_is_shown_as_solved() {
     let course = Source::Course(library::find("unseat_the_leader").unwrap());
     let altered = Source::Altered(Difference::Goal, "f00d".to_owned());
-    let lesson = reader(CHALLENGE).prepared().clone();
+    let lesson = open(CHALLENGE).prepared().clone();
     let from = lesson.challenge().unwrap().from;
     for (source, action, tone, narrate) in [
         (course.clone(), "isolate S1", Tone::Done, "This link solves the course’s challenge."),
@@ -296,15 +307,21 @@ fn only_the_courses_own_challenge_is_shown_as_solved() {
         let mut grading = Grading::new(lesson.last_run(), &submission).unwrap();
         let grade = grading.advance(u64::MAX).unwrap().unwrap();
         let mut player = LessonPlayer::new(lesson.clone(), source, 0).reviewing(submission, grade);
-        let verdict = narration(&player);
-        assert_eq!((verdict.tone, verdict.says.as_str(), player.is_done()), (tone, narrate, false));
+        let verdict = narration(&player).into_summary();
+        assert_eq!(
+            (verdict.title.tone, verdict.headline.as_str(), player.is_done()),
+            (tone, narrate, false)
+        );
 
         let simulation = world_at(&player, from);
         assert_eq!(player.back(&simulation), PlaybackRequest::From(from));
-        assert_eq!((player.script(from).len(), narration(&player).says), (1, verdict.says));
+        assert_eq!(
+            (player.script(from).len(), narration(&player).into_summary().headline),
+            (1, verdict.headline)
+        );
         player.restart(&simulation);
         assert_eq!(
-            (player.script(from).len(), narration(&player).says.as_str()),
+            (player.script(from).len(), narration(&player).into_challenge().headline.as_str()),
             (0, "Depose S1.")
         );
     }
@@ -323,4 +340,18 @@ fn a_solution_can_be_watched() {
     );
     assert_eq!(player.restart(&simulation), PlaybackRequest::From(from));
     assert_eq!(player.stop(), None, "the visitor is in control again");
+}
+
+impl LessonPage {
+    pub(super) fn into_step(self) -> StepPage {
+        if let Self::Step(page) = self { page } else { panic!("{self:?}") }
+    }
+
+    pub(super) fn into_challenge(self) -> ChallengePage {
+        if let Self::Challenge(page) = self { page } else { panic!("{self:?}") }
+    }
+
+    pub(super) fn into_summary(self) -> SummaryPage {
+        if let Self::Summary(page) = self { page } else { panic!("{self:?}") }
+    }
 }

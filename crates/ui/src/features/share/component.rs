@@ -1,7 +1,9 @@
 //! Renders the Share panel in the sidebar, and the preview that covers the cluster diagram.
 
 use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, ShareOptions, Theme, bytes};
-use crate::features::sidebar::component::NarrationView;
+use crate::features::narrator::Narration;
+use crate::features::narrator::component::NarrationView;
+use crate::features::sidebar::{Notice, Title, Tone};
 use crate::features::timeline::Track;
 use crate::features::timeline::component::TrackView;
 use crate::model::command::{Command, Download, Travel};
@@ -11,6 +13,7 @@ use crate::text::decimal::whole;
 use crate::widgets::press::{on, press, value_of};
 use crate::widgets::{Icon, choices, close_button};
 use raftbank_sim::sim::run::{MAX_CAPTION, MAX_NAME};
+use std::rc::Rc;
 use yew::prelude::*;
 
 const FORMS: [(Form, &str); 4] = [
@@ -347,12 +350,16 @@ fn page(preview: &Preview, share: &Share, film: &Track, send: &Callback<Command>
         preview.width, preview.height
     );
     let form = if share.options.form == Form::Picture { "sheet" } else { "page" };
+    let cover = preview.story.as_ref().map(|(cover, _)| {
+        let title = Title::new(Tone::Name, &cover.who);
+        Rc::new(Narration::Notice(Notice::cover(title, "", &share.options.caption, &cover.says)))
+    });
     let class = classes!("preview", form, share.options.theme());
     html! {
         <div {class} role="img" aria-label="Preview" inert=true ~style={size}>
             <div class="figure">{ Html::from_html_unchecked(preview.picture.to_string().into()) }</div>
-            if let Some((narration, _)) = &preview.story {
-                <div class="preview-sidebar"><NarrationView voice={narration.clone()} {send} /></div>
+            if let Some(narration) = cover {
+                <div class="preview-sidebar"><NarrationView {narration} {send} /></div>
             }
             if preview.has_clock {
                 <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView film={film.clone()} send={send.reform(Command::from)} /></div>

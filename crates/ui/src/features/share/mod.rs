@@ -18,8 +18,8 @@ pub use crate::model::share_options::{Form, SHAPES, Shape, ShareOptions, Theme};
 
 pub use crate::text::prose::bytes;
 
+use crate::compat::story::Voice;
 use crate::features::diagram::figure::Figure;
-use crate::features::sidebar::Narration;
 use crate::model::selection::{Emphasis, Pane, ViewState};
 use crate::platform::address::{self, Display, EmbedParts, LinkTarget};
 use crate::text::markup::escaped;
@@ -82,8 +82,8 @@ pub struct Preview {
     pub picture: Rc<str>,
     /// Whether the preview includes the timeline.
     pub has_clock: bool,
-    /// The sidebar's content and width, if the preview includes it.
-    pub story: Option<(Rc<Narration>, u32)>,
+    /// The cover in the sidebar, in its released type, and its width, if the preview includes it.
+    pub story: Option<(Rc<Voice>, u32)>,
 }
 
 impl LinkReady {
@@ -260,7 +260,7 @@ impl Preview {
 
         // The sidebar and the timeline take their share first, and the diagram gets the rest.
         let sidebar = (beside == EmbedParts::Story).then(|| {
-            let cover = Narration::cover("A shared run", &options.name, &options.caption, headline);
+            let cover = Voice::cover("A shared run", &options.name, &options.caption, headline);
             (Rc::new(cover), SIDEBAR_WIDTH.min(width / 2))
         });
         let has_clock = beside != EmbedParts::Nothing;

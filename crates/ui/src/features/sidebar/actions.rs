@@ -21,25 +21,13 @@ const PARTITION: &str = "Partition the network";
 /// The actions beside the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Actions {
-    pub(crate) slots: [Slot; 3],
-}
-
-/// An action in a fixed place.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Slot {
-    pub icon: Icon,
-    pub name: String,
-    /// The tooltip: the action's effect, or the reason why it is impossible.
-    pub about: String,
-    pub key: Option<&'static str>,
-    /// `None` if the action is impossible.
-    pub command: Option<Command>,
+    pub(crate) slots: [Suggestion; 3],
 }
 
 impl Actions {
     pub(crate) fn of(world: &World, trace: &Trace) -> Self {
         let third = if is_cut(world) && !is_cut_at_random(world, trace) {
-            Slot::new(Icon::Heal, "Heal the network", "H", "Restore every link", Some(Action::Heal))
+            button(Icon::Heal, "Heal the network", "H", "Restore every link", Some(Action::Heal))
         } else {
             partition(world)
         };
@@ -47,17 +35,15 @@ impl Actions {
     }
 }
 
-impl Slot {
-    fn new(icon: Icon, name: &str, key: &'static str, about: &str, action: Option<Action>) -> Self {
-        let (name, about) = (name.to_owned(), about.to_owned());
-        Self { icon, name, about, key: Some(key), command: action.map(Command::Act) }
-    }
-
-    /// Converts a possible action to a suggestion.
-    pub(crate) fn into_suggestion(self) -> Option<Suggestion> {
-        let Self { icon, name, about, key, command } = self;
-        Some(Suggestion { key, ..Suggestion::new(icon, name, about, command?) })
-    }
+fn button(
+    icon: Icon,
+    name: &str,
+    key: &'static str,
+    about: &str,
+    action: Option<Action>,
+) -> Suggestion {
+    let (name, about) = (name.to_owned(), about.to_owned());
+    Suggestion { icon, name, about, key: Some(key), command: action.map(Command::Act) }
 }
 
 /// Whether random faults are on, and made the latest cut.
@@ -72,8 +58,8 @@ fn is_cut_at_random(world: &World, trace: &Trace) -> bool {
     world.chaos() != Chaos::Off && latest_cut().is_some_and(|event| event.cause.is_some())
 }
 
-fn pay(world: &World) -> Slot {
-    let slot = |name: &str, about: &str, action| Slot::new(Icon::Pay, name, "P", about, action);
+fn pay(world: &World) -> Suggestion {
+    let slot = |name: &str, about: &str, action| button(Icon::Pay, name, "P", about, action);
     let Some((name, action @ Action::Submit { client, .. })) = actions::pay(world) else {
         return slot("Pay somebody", "There is only one client", None);
     };
@@ -84,16 +70,16 @@ fn pay(world: &World) -> Slot {
     slot(&name, &format!("From {client}{outlook}"), Some(action))
 }
 
-fn crash(world: &World) -> Slot {
-    let slot = |about: &str, action| Slot::new(Icon::Crash, "Crash the leader", "C", about, action);
+fn crash(world: &World) -> Suggestion {
+    let slot = |about: &str, action| button(Icon::Crash, "Crash the leader", "C", about, action);
     match leader_id(world) {
         Some(server) => slot(&format!("Crash {server}"), Some(Action::Crash { server })),
         None => slot("There is no leader", None),
     }
 }
 
-fn partition(world: &World) -> Slot {
-    let slot = |about: &str, action| Slot::new(Icon::Cut, PARTITION, "X", about, action);
+fn partition(world: &World) -> Suggestion {
+    let slot = |about: &str, action| button(Icon::Cut, PARTITION, "X", about, action);
     let Some(groups) = minority_partition(world) else {
         let why = if is_cut(world) { "A link is already cut" } else { "There is only one server" };
         return slot(why, None);

@@ -4,7 +4,7 @@
 //! An urgent notice replaces the sidebar's narration. The others appear in its footer. The bank is
 //! saved in `localStorage`.
 
-use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
+use super::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::model::command::{BankId, BanksCommand, Command, Download};
 use crate::model::queries::repair::REPAIR;
 use crate::model::selection::{Panel, Selection};
@@ -62,17 +62,17 @@ pub enum Banner {
     WriteFailed { why: String },
 }
 
-/// Returns the first urgent banner as a narration.
-pub fn urgent(banners: &[Banner]) -> Option<Narration> {
+/// Returns the first urgent banner as a notice.
+pub(crate) fn urgent(banners: &[Banner]) -> Option<Notice> {
     let mut notices = banners.iter().enumerate();
-    notices.find_map(|(position, banner)| banner.narration(Command::Dismiss(position)))
+    notices.find_map(|(position, banner)| banner.notice(Command::Dismiss(position)))
 }
 
 /// Returns the explanation of why a requested lesson or run was not opened. It is shown at once,
 /// even during a lesson.
-pub fn refused(banners: &[Banner]) -> Option<Narration> {
+pub(crate) fn refused(banners: &[Banner]) -> Option<Notice> {
     let position = banners.iter().position(Banner::is_refusal)?;
-    banners[position].narration(Command::Dismiss(position))
+    banners[position].notice(Command::Dismiss(position))
 }
 
 /// Returns the first non-urgent banner as the sidebar's footer.
@@ -130,7 +130,7 @@ impl Banner {
     }
 
     /// Turns an urgent banner into the sidebar's contents. Returns `None` for any other.
-    fn narration(&self, dismiss: Command) -> Option<Narration> {
+    fn notice(&self, dismiss: Command) -> Option<Notice> {
         let (title, text, because) = self.texts()?;
         let buttons = match self {
             Self::NoLesson { lesson } => {
@@ -146,12 +146,13 @@ impl Banner {
             }
             _ => vec![FooterButton::new("Continue", ButtonStyle::Main, dismiss)],
         };
-        Some(Narration {
-            comes_first: *self == Self::Superseded,
-            because: Some(("", because)),
-            deeds: self.suggestions(),
-            foot: Footer::new("", buttons),
-            ..Narration::titled(Tone::Name, title, text.to_owned())
+        Some(Notice {
+            title: Title::new(Tone::Name, title),
+            headline: text.to_owned(),
+            explanation: Some(because),
+            suggestions: self.suggestions(),
+            footer: Footer::new("", buttons),
+            is_final: *self == Self::Superseded,
         })
     }
 

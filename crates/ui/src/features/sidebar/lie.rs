@@ -1,10 +1,7 @@
 //! The sidebar's contents when a server is proved to have lied: the two contradictory signed
 //! statements, the possible responses, and a step-by-step check of the signatures.
-//!
-//! These narrations set `comes_first`, so they stay in the sidebar even if the user selects
-//! something to inspect.
 
-use super::{ButtonStyle, Check, Footer, FooterButton, Narration, Signed, Suggestion, Tone};
+use super::{Alarm, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
 use crate::model::command::Command;
 use crate::model::queries::lies::{find, payments};
 use crate::model::queries::membership::remove_member;
@@ -28,7 +25,7 @@ const STEPS: usize = 4;
 
 /// Builds the alarm for a lie that was proved at the event `proved`. `found` holds the two
 /// statements and their signatures.
-pub(crate) fn narration(simulation: &Simulation, proved: EventId, found: &Conviction) -> Narration {
+pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction) -> Alarm {
     let (world, lie) = (simulation.world(), &found.lie);
     let liar = lie.liar;
     let take_out = remove_member(world, liar).map(|action| {
@@ -44,15 +41,13 @@ pub(crate) fn narration(simulation: &Simulation, proved: EventId, found: &Convic
     let check = Command::CheckLie(Some(0));
     let check = Suggestion::new(Icon::Find, "Check the signatures", "step by step", check);
     let only = format!("The keys are simulated. Within this run, only {liar} signs as {liar}.");
-    Narration {
-        comes_first: true,
-        // "Promise" is the code's word for an invariant. `HearPromise` marks the alarm of a
-        // violated invariant or of a lie as heard, which dismisses it.
-        leave: Some(("Close", Command::HearPromise(proved))),
+    Alarm {
+        title: Title::new(Tone::Alarm, "A lie is proved").closed_by(Command::HearPromise(proved)),
+        headline: typeset(&accusation(lie)),
         signed: cards(world, found),
-        deeds: take_out.into_iter().chain(go).chain([check]).collect(),
-        foot: Footer::new(only, Vec::new()),
-        ..Narration::titled(Tone::Alarm, "A lie is proved", typeset(&accusation(lie)))
+        suggestions: take_out.into_iter().chain(go).chain([check]).collect(),
+        footer: Footer::new(only, Vec::new()),
+        ..Alarm::default()
     }
 }
 
@@ -76,8 +71,8 @@ fn accusation(lie: &Lie) -> String {
     }
 }
 
-/// Builds the narration for one step of the signature check. Returns `None` if signatures are off.
-pub(crate) fn checked(world: &World, found: &Conviction, step: usize) -> Option<Narration> {
+/// Builds one step of the signature check. Returns `None` if signatures are off.
+pub(crate) fn checked(world: &World, found: &Conviction, step: usize) -> Option<Alarm> {
     let (headline, because) = findings(world, found, step)?;
     let mut signed = cards(world, found);
 
@@ -95,14 +90,13 @@ pub(crate) fn checked(world: &World, found: &Conviction, step: usize) -> Option<
         FooterButton::new("Done", ButtonStyle::Main, Command::CheckLie(None))
     };
     let title = format!("Check {} of {STEPS}", step + 1);
-    Some(Narration {
-        comes_first: true,
-        leave: Some(("Close", Command::CheckLie(None))),
-        because: Some(("", typeset(&because))),
+    Some(Alarm {
+        title: Title::new(Tone::Name, title).closed_by(Command::CheckLie(None)),
+        headline: typeset(&headline),
+        explanation: Some(typeset(&because)),
         signed,
-        foot: Footer::new("", vec![next]),
-        // `Tone::Name` is the neutral style of a title, without the alarm's.
-        ..Narration::titled(Tone::Name, &title, typeset(&headline))
+        footer: Footer::new("", vec![next]),
+        ..Alarm::default()
     })
 }
 

@@ -1,8 +1,5 @@
-//! The sidebar, which describes the simulation.
-//!
-//! The sidebar shows one [`Narration`] at a time. A proved lie takes precedence, then a violated
-//! invariant, then a lesson, then the state of the bank. That state is a [`Headline`] about the
-//! cluster, the [`tracker`](super::tracker) of a payment, and the visitor's attacks.
+//! What the sidebar says about the bank and the page: the [`Headline`], notices, alarms and receipts,
+//! and the parts that they share with lessons. The [`narrator`](super::narrator) chooses among them.
 
 pub(crate) mod actions;
 pub(crate) mod announce;
@@ -12,9 +9,8 @@ pub(crate) mod imported_run;
 pub(super) mod lie;
 pub(crate) mod receipt;
 pub(crate) mod recovery;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod rescue;
-pub(super) mod rules;
+pub(crate) mod rules;
 pub(crate) mod start;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -24,91 +20,85 @@ mod wording;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 
-pub(crate) use actions::{Actions, Slot};
+pub(crate) use actions::Actions;
 pub use claim::Claim;
 pub(crate) use claim::{Absence, Headline};
 
 use crate::model::command::Command;
-use crate::text::string_enum;
 use crate::widgets::Icon;
-use raftbank_bank::base::{Endpoint, Rule, ServerId};
-use raftbank_why::Question;
+use raftbank_bank::base::{Rule, ServerId};
 
-/// The complete contents of the sidebar.
+/// The line above the headline.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Narration {
-    /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
-    /// does.
-    pub comes_first: bool,
-    /// The title line, such as a lesson's name. It may be empty.
-    pub who: String,
+pub(crate) struct Title {
     pub tone: Tone,
-    /// The button at the end of the title line, with its command.
-    pub leave: Option<(&'static str, Command)>,
-    /// The main sentence.
-    pub says: String,
-    /// The short answer to "Why?", and the question whose answer has the trace behind it.
-    pub why: Option<(String, Question)>,
-    /// The sentences that name the extensions of Raft behind that answer, while it is shown.
-    pub extensions: Vec<String>,
-    /// The button that starts a bank without those extensions.
-    pub without_extensions: Option<FooterButton>,
-    /// News about the whole bank: what it has recovered.
-    pub news: Option<String>,
-    /// Whether the tracker is shown below the text.
-    pub has_tracker: bool,
-    /// The move that a step of the tour or a challenge is waiting for.
-    pub prompt: Option<FooterButton>,
-    /// An action that is shown as a link.
-    pub way_out: Option<Suggestion>,
-    /// A rule that is switched off and allowed a violation, with the command that turns it on.
-    pub rule: Option<(Rule, Command)>,
-    /// The two signed statements that prove a lie.
-    pub signed: Vec<Signed>,
-    /// A lesson's question and its possible answers.
-    pub ask: Option<(String, Vec<AnswerOption>)>,
-    /// An explanation: a bold lead-in, then the text.
-    pub because: Option<(&'static str, String)>,
-    pub marking: Option<Marking>,
-    /// The comparison that a lesson ends with.
-    pub offer: Option<Offer>,
-    /// The running counts of a challenge, each as a number and its label.
-    pub counters: Vec<(String, &'static str)>,
-    /// The three actions beside the timeline.
-    pub actions: Option<Actions>,
-    /// The actions that an alarm, a banner or a challenge suggests.
-    pub deeds: Vec<Suggestion>,
-    /// Extra information in small print.
-    pub note: String,
-    /// A heading and a list of moves, each with its time.
-    pub moves: Option<(&'static str, Vec<(String, String)>)>,
-    /// The state of the current attempt at a challenge, or else the outcome of the last one.
-    pub feedback: Option<String>,
-    /// Whether the page's announcements include the feedback, so that it is no live region itself.
-    pub is_feedback_announced: bool,
-    /// Whether the attempt cannot go on until the visitor presses Play.
-    pub asks_for_play: bool,
-    /// The outcomes of the attempts before that one, oldest first.
-    pub tries: Vec<String>,
-    pub foot: Footer,
-    /// The servers and clients to spotlight in the diagram.
-    pub lit: Vec<Endpoint>,
-    /// The server that a challenge wants as leader, and whether it leads.
-    pub goal: Option<(ServerId, bool)>,
-    /// Number of switched-off rules that the top bar reports.
-    pub rules_off: usize,
-    /// Whether this is a lesson about Raft alone, without the bank's blockchain.
-    pub is_about_raft: bool,
-    /// Whether terms, and hashes, are hidden because the tour has not introduced them yet.
-    pub hides_terms: bool,
-    pub hides_hashes: bool,
+    pub text: String,
+    /// The command of the button at its end: *Leave* for [`Command::Return`], and otherwise *Close*.
+    pub exit: Option<Command>,
 }
 
-string_enum! {
-    /// The lead-in of the explanation that follows a student's answer.
-    pub(crate) enum AnswerVerdict {
-        Right = "Right.",
-        Wrong = "Not quite.",
+impl Title {
+    pub(crate) fn new(tone: Tone, text: impl Into<String>) -> Self {
+        Self { tone, text: text.into(), exit: None }
+    }
+
+    pub(crate) fn closed_by(self, command: Command) -> Self {
+        Self { exit: Some(command), ..self }
+    }
+}
+
+/// A message about the page: a load in progress, a banner, or the cover of a shared run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Notice {
+    pub title: Title,
+    pub headline: String,
+    pub explanation: Option<String>,
+    pub suggestions: Vec<Suggestion>,
+    pub footer: Footer,
+    /// Whether it says that the tab has stopped, which nothing may hide.
+    pub is_final: bool,
+}
+
+impl Notice {
+    /// Builds the cover that introduces a shared run until it is played. Its headline is the run's
+    /// `name`, or the bank's `state` if that is blank.
+    pub(crate) fn cover(title: Title, name: &str, caption: &str, state: &str) -> Self {
+        let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
+        let watch = FooterButton::new("Watch", ButtonStyle::Main, Command::Play(true));
+        Self {
+            title,
+            headline: filled(name).unwrap_or_else(|| state.to_owned()),
+            explanation: filled(caption),
+            footer: Footer::new("", vec![watch]),
+            ..Self::default()
+        }
+    }
+}
+
+/// The report of a violated invariant or a proved lie.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Alarm {
+    pub title: Title,
+    pub headline: String,
+    /// The rule that would have prevented a violation, with the command that switches it on.
+    pub rule: Option<(Rule, Command)>,
+    /// The two statements that prove a lie.
+    pub signed: Vec<Signed>,
+    pub explanation: Option<String>,
+    pub suggestions: Vec<Suggestion>,
+    pub footer: Footer,
+}
+
+/// The verdict on a student's answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum AnswerVerdict {
+    Right,
+    Wrong,
+}
+
+impl AnswerVerdict {
+    pub(crate) fn as_str(self) -> &'static str {
+        if self == Self::Right { "Right." } else { "Not quite." }
     }
 }
 
@@ -123,26 +113,6 @@ pub struct Marking {
     /// The reason why answers may get lost.
     pub(crate) warning: Option<&'static str>,
     pub(crate) remedy: Option<FooterButton>,
-}
-
-impl Narration {
-    /// Creates a narration with only a title line and a main sentence.
-    pub(super) fn titled(tone: Tone, title: &str, says: String) -> Self {
-        Self { tone, who: title.to_owned(), says, ..Self::default() }
-    }
-
-    /// Whether this belongs to a lesson or a challenge.
-    pub fn is_lesson(&self) -> bool {
-        self.tone == Tone::Done
-            || self.foot.steps.is_some()
-            || self.acts_in_diagram()
-            || !self.counters.is_empty()
-    }
-
-    /// Whether the suggestions are instructions for the diagram rather than buttons.
-    pub(crate) fn acts_in_diagram(&self) -> bool {
-        self.deeds.first().is_some_and(|suggestion| suggestion.command.is_none())
-    }
 }
 
 /// The style of the title line.
@@ -189,10 +159,10 @@ pub enum Check {
 pub struct Suggestion {
     pub icon: Icon,
     pub name: String,
-    /// The action's effect, or how to perform it.
+    /// The action's effect, how to perform it, or why it is impossible.
     pub about: String,
     pub key: Option<&'static str>,
-    /// `None` if the action is performed in the diagram.
+    /// `None` if the action is performed in the diagram, or is impossible.
     pub command: Option<Command>,
 }
 

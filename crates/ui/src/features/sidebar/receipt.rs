@@ -3,7 +3,7 @@
 //!
 //! A receipt is an [`Excerpt`], as a server's whole log is too, so the two can be audited together.
 
-use super::{Footer, Narration, Tone, lie};
+use super::{Footer, Signed, Title, Tone, lie};
 use crate::model::command::Command;
 use crate::text::typeset::typeset;
 use raftbank_bank::audit::{Conviction, Excerpt, NoProof, ParseError, Proof, Report};
@@ -14,6 +14,20 @@ use raftbank_bank::server::excerpt_of_disk;
 use raftbank_input::Kind;
 use raftbank_sim::sim::{World, chain_of_file};
 use raftbank_text::{list_or_nobody, sentence};
+
+/// The result of checking a receipt.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Receipt {
+    pub title: Title,
+    /// What the receipt proves.
+    pub headline: String,
+    /// The two statements that prove a lie, if the receipt contradicts this bank.
+    pub signed: Vec<Signed>,
+    /// The bold words before the explanation. They may be empty.
+    pub lead_in: &'static str,
+    pub explanation: String,
+    pub footer: Footer,
+}
 
 /// The result of comparing a receipt with the bank that is shown.
 enum Comparison {
@@ -34,13 +48,13 @@ enum Comparison {
     Pruned,
 }
 
-/// Builds the narration for a file that claims to be a receipt, or a server's chain or disk.
-pub fn narration(world: &World, text: &str) -> Narration {
+/// Checks a file that claims to be a receipt, or a server's chain or disk.
+pub(crate) fn report(world: &World, text: &str) -> Receipt {
     let checked = parse(text).and_then(|receipt| check(world, &receipt));
     let (headline, comparison) = checked.unwrap_or_else(|why| {
         ("This receipt proves nothing.".to_owned(), Comparison::NoProof(why))
     });
-    let (tone, label) = match comparison.verdict() {
+    let (tone, lead_in) = match comparison.verdict() {
         Verdict::Holds => (Tone::Name, ""),
         Verdict::Broken => (Tone::Alarm, ""),
         _ => (Tone::Name, "Cannot tell."),
@@ -49,13 +63,13 @@ pub fn narration(world: &World, text: &str) -> Narration {
         Comparison::Contradicted { conviction: Some(found), .. } => lie::cards(world, found),
         _ => Vec::new(),
     };
-    Narration {
-        comes_first: true,
-        leave: Some(("Close", Command::CloseReceipt)),
-        because: Some((label, typeset(&comparison.explanation()))),
+    Receipt {
+        title: Title::new(tone, "A receipt").closed_by(Command::CloseReceipt),
+        headline: typeset(&headline),
         signed,
-        foot: Footer::new("It did not leave your browser. The keys are simulated.", vec![]),
-        ..Narration::titled(tone, "A receipt", typeset(&headline))
+        lead_in,
+        explanation: typeset(&comparison.explanation()),
+        footer: Footer::new("It did not leave your browser. The keys are simulated.", vec![]),
     }
 }
 

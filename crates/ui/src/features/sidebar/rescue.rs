@@ -1,6 +1,6 @@
 //! The notice that `localStorage` has lost the saved bank, and what became of the journal's copy.
 
-use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
+use super::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::model::command::Command;
 use crate::model::selection::Panel;
 use crate::widgets::Icon;
@@ -10,7 +10,7 @@ use raftbank_text::sentence;
 const POSITION: usize = usize::MAX;
 
 /// Says that the copy is in the list of banks, under this name.
-pub(crate) fn listed(name: &str) -> Narration {
+pub(crate) fn listed(name: &str) -> Notice {
     let list = Command::Show(Some(Panel::Banks));
     notice(
         "Your saved bank was deleted, but a copy is in Your banks.",
@@ -23,7 +23,7 @@ pub(crate) fn listed(name: &str) -> Narration {
 }
 
 /// Says that the copy could not be added to the list of banks, for this reason.
-pub(crate) fn postponed(why: &str) -> Narration {
+pub(crate) fn postponed(why: &str) -> Notice {
     notice(
         "An earlier bank can’t be recovered yet. Its copy is unchanged.",
         sentence(why),
@@ -37,12 +37,14 @@ pub(crate) fn is_ended_by(command: &Command) -> bool {
     matches!(command, Command::Dismiss(POSITION) | Command::Show(Some(Panel::Banks)))
 }
 
-fn notice(says: &str, because: String, suggestion: Suggestion) -> Narration {
+fn notice(headline: &str, explanation: String, suggestion: Suggestion) -> Notice {
     let proceed = FooterButton::new("Continue", ButtonStyle::Main, Command::Dismiss(POSITION));
-    Narration {
-        because: Some(("", because)),
-        deeds: vec![suggestion],
-        foot: Footer::new("", vec![proceed]),
-        ..Narration::titled(Tone::Name, "Your saved bank", says.to_owned())
+    Notice {
+        title: Title::new(Tone::Name, "Your saved bank"),
+        headline: headline.to_owned(),
+        explanation: Some(explanation),
+        suggestions: vec![suggestion],
+        footer: Footer::new("", vec![proceed]),
+        is_final: false,
     }
 }

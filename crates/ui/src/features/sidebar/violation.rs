@@ -4,7 +4,7 @@
 //! The checkers report the invariant and the event. The details come from that event, the trace
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
-use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
+use super::{Alarm, ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::divergence::{StrandedPayment, stranded_payment};
@@ -32,21 +32,12 @@ pub fn first(simulation: &Simulation) -> Option<&Violation> {
     found.min_by_key(|found| (!is_defended(found), found.event))
 }
 
-/// Builds the alarm for a violation. It offers to switch on the rule that is to blame.
-pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
-    alarm(simulation, found, &Breaches::default())
-}
-
 /// Builds the alarm for the visitor's own bank, which has a past and needs a way out. `earlier` holds
 /// the lies and edits before this run.
-pub(crate) fn in_own_bank(
-    simulation: &Simulation,
-    found: &Violation,
-    earlier: &Breaches,
-) -> Narration {
-    let mut narration = alarm(simulation, found, earlier);
-    narration.deeds.splice(..0, way_out(simulation));
-    narration
+pub(crate) fn in_own_bank(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Alarm {
+    let mut alarm = alarm(simulation, found, earlier);
+    alarm.suggestions.splice(..0, way_out(simulation));
+    alarm
 }
 
 /// Suggests the way to a sound bank, after a violation that no switched-off rule would repeat.
@@ -68,7 +59,8 @@ pub(crate) fn way_out(simulation: &Simulation) -> Option<Suggestion> {
     })
 }
 
-fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Narration {
+/// Builds the alarm for a violation. It offers to switch on the rule that is to blame.
+pub(crate) fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Alarm {
     let rules = simulation.world().config().rules;
     let rule =
         culprit(simulation, found.property).map(|off| (off, Command::Rules(rules.with(off))));
@@ -82,15 +74,15 @@ fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Narr
     let held = all - simulation.checkers().violations().count();
     let open_safety = Command::Dock(WorkspaceCommand::Open(Tab::Safety));
     let see = FooterButton::new("See them all", ButtonStyle::Link, open_safety);
-    Narration {
-        comes_first: true,
-        // This command dismisses the alarm.
-        leave: Some(("Close", Command::HearPromise(found.event))),
-        because: blame.map(|text| ("", text)),
+    Alarm {
+        title: Title::new(Tone::Alarm, "An invariant is violated")
+            .closed_by(Command::HearPromise(found.event)),
+        headline: describe(simulation, found),
+        explanation: blame,
         rule,
-        deeds: jump_to_cause(simulation, found).into_iter().chain(again).collect(),
-        foot: Footer::new(format!("{held} of {all} invariants still hold."), vec![see]),
-        ..Narration::titled(Tone::Alarm, "An invariant is violated", describe(simulation, found))
+        suggestions: jump_to_cause(simulation, found).into_iter().chain(again).collect(),
+        footer: Footer::new(format!("{held} of {all} invariants still hold."), vec![see]),
+        signed: Vec::new(),
     }
 }
 

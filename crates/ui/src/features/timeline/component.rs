@@ -5,6 +5,7 @@ mod track;
 
 pub use track::TrackView;
 
+use super::Playback;
 use super::clock_note::ClockNote;
 use super::{RunTab, SPEEDS, Speed, Tab, TimelineBar};
 use crate::model::command::{Command, SearchCommand, Travel};
@@ -14,15 +15,6 @@ use crate::widgets::press::press;
 use crate::widgets::{Icon, icon_button};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
-
-/// The playback state that the bar shows.
-#[derive(Clone, Copy)]
-pub struct Playback {
-    pub(crate) playing: bool,
-    pub(crate) speed: Speed,
-    /// The achieved speed as a multiple of real time, if it is too low.
-    pub(crate) reached: Option<f64>,
-}
 
 /// Renders the Timeline region. `window` is the time range that the workspace shows, unless that is
 /// the whole run.

@@ -228,3 +228,12 @@ impl Pin {
 pub fn branch_name(action: &Action, at: Time) -> String {
     format!("{} at {}", action_text::name(action), seconds(at.0, 1))
 }
+
+/// The playback state that the bar shows.
+#[derive(Clone, Copy)]
+pub struct Playback {
+    pub(crate) playing: bool,
+    pub(crate) speed: Speed,
+    /// The achieved speed as a multiple of real time, if it is too low.
+    pub(crate) reached: Option<f64>,
+}

@@ -235,8 +235,14 @@ impl Follower {
         self.pressed = Some((id, world.actions().len()));
     }
 
-    /// Returns the tracker for the moment that is shown.
-    pub(crate) fn tracker(&mut self, branches: &Branches) -> Rc<Tracker> {
+    /// Returns the tracker, as of the last update.
+    pub(crate) fn tracker(&self, simulation: &Simulation) -> Rc<Tracker> {
+        let followed = self.latest.as_ref().map(|(tracker, ..)| tracker.clone());
+        followed.unwrap_or_else(|| Rc::new(Tracker::without_request(simulation)))
+    }
+
+    /// Follows the request up to the moment that is shown.
+    pub(crate) fn update(&mut self, branches: &Branches) {
         let (simulation, branch) = (branches.shown(), branches.viewed().id());
         let (world, turn) = (simulation.world(), simulation.world().turn());
 
@@ -248,8 +254,7 @@ impl Follower {
         let followed = earlier
             .filter(|tracker| tracker.is_final && tracker.request == wanted)
             .or_else(|| Tracker::of(simulation, wanted?).map(Rc::new));
-        self.latest = followed.clone().map(|tracker| (tracker, branch, turn));
-        followed.unwrap_or_else(|| Rc::new(Tracker::without_request(simulation)))
+        self.latest = followed.map(|tracker| (tracker, branch, turn));
     }
 
     /// Returns the request that the user has pressed or made last.

@@ -26,7 +26,7 @@ fn text(tracker: &Tracker) -> String {
 }
 
 fn tracked(cases: &[String]) -> String {
-    cases.iter().map(|case| text(&Follower::default().tracker(&play(case)))).collect()
+    cases.iter().map(|case| text(&Follower::default().updated(&play(case)))).collect()
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn a_past_payment_counts_the_voters_of_its_time() {
          Alice: transfer Bob 10 via S2; run until quiet; members S1-S2-S3; run 2s",
     );
     assert!(
-        text(&Follower::default().tracker(&bank)).contains("Done: Replicated to 3 of 5 servers")
+        text(&Follower::default().updated(&bank)).contains("Done: Replicated to 3 of 5 servers")
     );
 }
 
@@ -154,18 +154,18 @@ fn a_past_payment_counts_the_voters_of_its_time() {
 fn a_pressed_request_is_followed_until_the_next_one() {
     let two = format!("{PAY}; run until quiet; Bob: balance; run until quiet");
     let (bank, mut follower) = (play(&two), Follower::default());
-    assert_eq!(follower.tracker(&bank).title, "Bob’s balance check");
-    follower.follow(Follower::default().tracker(&play(PAY)).request.unwrap(), bank.shown().world());
-    assert_eq!(follower.tracker(&bank).title, "Alice pays Bob 10");
+    assert_eq!(follower.updated(&bank).title, "Bob’s balance check");
+    follower.follow(Follower::default().updated(&play(PAY)).request.unwrap(), bank.shown().world());
+    assert_eq!(follower.updated(&bank).title, "Alice pays Bob 10");
     assert_eq!(
-        follower.tracker(&play(&format!("{two}; Carol: balance"))).title,
+        follower.updated(&play(&format!("{two}; Carol: balance"))).title,
         "Carol’s balance check"
     );
 }
 
 #[test]
 fn generated_load_is_not_followed() {
-    let tracker = Follower::default().tracker(&play("cluster leader=S1; load 50/s; run 1s"));
+    let tracker = Follower::default().updated(&play("cluster leader=S1; load 50/s; run 1s"));
     assert_eq!((tracker.request, tracker.title.as_str()), (None, "Your next payment"));
 }
 
@@ -178,7 +178,7 @@ fn shown(tracker: &Tracker, count: usize) -> Vec<&str> {
 #[test]
 fn a_phone_keeps_the_detours_and_the_current_step() {
     let tracker =
-        Follower::default().tracker(&play(&format!("{STRANDED}; run until Alice retries")));
+        Follower::default().updated(&play(&format!("{STRANDED}; run until Alice retries")));
     let rows = tracker.rows.iter().zip(tracker.ranks()).filter(|(_, rank)| *rank < 4);
     let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
     assert_eq!(states, ["DeadEnd", "Retry", "Current", "Later"]);
@@ -187,7 +187,7 @@ fn a_phone_keeps_the_detours_and_the_current_step() {
 #[test]
 fn a_phone_names_the_block_that_was_committed() {
     let tracker =
-        Follower::default().tracker(&play(&format!("{STRANDED}; run until Alice answered")));
+        Follower::default().updated(&play(&format!("{STRANDED}; run until Alice answered")));
     let (mined, retry) = ("Mined into block 2", "No reply. Sent again, to S5");
     let reply = "Reply delivered to Alice";
     assert_eq!(shown(&tracker, 5), [mined, retry, mined, "Committed", reply]);
@@ -200,9 +200,9 @@ fn a_request_says_that_it_waits_for_a_leader() {
     let no_majority = "cluster leader=S2; run until quiet; crash S1; crash S2; crash S3";
     for request in ["transfer Bob 10", "balance"] {
         let bank = play(&format!("{no_majority}; Alice: {request} via S4; run 100ms"));
-        assert_eq!(shown(&Follower::default().tracker(&bank), 1), ["Waiting for a leader"]);
+        assert_eq!(shown(&Follower::default().updated(&bank), 1), ["Waiting for a leader"]);
     }
-    assert_eq!(shown(&Follower::default().tracker(&play(PAY)), 1), ["Waiting to be mined"]);
+    assert_eq!(shown(&Follower::default().updated(&play(PAY)), 1), ["Waiting to be mined"]);
 }
 
 #[test]
@@ -246,9 +246,9 @@ fn after_a_reload_the_newest_payment_in_the_chain_is_shown() {
           Later: Earlier steps are no longer recorded
           Done: Committed in block 3
     "#]]
-    .assert_eq(&text(&Follower::default().tracker(&reloaded(&paid))));
+    .assert_eq(&text(&Follower::default().updated(&reloaded(&paid))));
     let unused = play("cluster leader=S2; run 1s");
-    assert_eq!(Follower::default().tracker(&reloaded(&unused)).title, "No payment yet");
+    assert_eq!(Follower::default().updated(&reloaded(&unused)).title, "No payment yet");
 }
 
 #[test]
@@ -267,4 +267,11 @@ fn a_refusal_that_is_in_no_block_is_not_called_committed() {
                run until Alice answered";
     let rows = tracked(&[run.to_owned()]);
     assert!(rows.contains("Refused: insufficient funds") && !rows.contains("Committed"), "{rows}");
+}
+
+impl Follower {
+    pub(crate) fn updated(&mut self, bank: &Branches) -> std::rc::Rc<Tracker> {
+        self.update(bank);
+        self.tracker(bank.shown())
+    }
 }

@@ -6,8 +6,7 @@ use super::Controller;
 use crate::features::attacks::{Attacker, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step};
 use crate::features::lesson::tour;
 use crate::features::run_kind::RunKind;
-use crate::features::sidebar::{Narration, Tone, announce};
-use crate::features::sidebar_content::Content;
+use crate::features::sidebar::announce;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
@@ -179,21 +178,7 @@ impl Controller {
         run.attacks.announcement(&run.branches, attacker, last_seen)
     }
 
-    /// Builds as much of *Your attacks* as goes with the sidebar's content.
-    pub(crate) fn attacks_panel(
-        &self,
-        narration: &Narration,
-        content: Content,
-    ) -> Option<Rc<Panel>> {
-        let extent = match content {
-            Content::Narration if narration.has_tracker => Extent::List,
-            Content::Narration if narration.tone == Tone::Alarm => Extent::CountOnly,
-            Content::Tamper(_) | Content::Inspector(_) if self.sandbox().is_some() => {
-                Extent::CountOnly
-            }
-            Content::Inspector(_) if self.screen.has_attacked_selection => Extent::NewestRow,
-            _ => return None,
-        };
+    pub(super) fn attacks_panel(&self, extent: Extent) -> Option<Rc<Panel>> {
         let attacker = self.attacker()?;
         let panel = self.session.run.attacks.panel(attacker)?;
         let has_next = attacker == Attacker::Visitor && extent != Extent::NewestRow;
@@ -221,10 +206,6 @@ impl Controller {
 
     pub(super) fn sandbox(&self) -> Option<Sandbox> {
         self.session.run.kind.sandbox()
-    }
-
-    pub(crate) fn sandbox_title(&self) -> Option<String> {
-        Some(self.sandbox()?.title(self.simulation().world()))
     }
 
     /// Returns the person whose attacks are listed. Returns `None` in a lesson and in Compare, which

@@ -5,6 +5,7 @@
 
 use super::{Controller, Effect};
 use crate::features::lesson::player::PlaybackRequest;
+use crate::features::sidebar::rescue;
 use crate::features::timeline::Speed;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::{Tab, WorkspaceCommand};
@@ -56,6 +57,7 @@ impl Controller {
             self.screen.notice = None;
             self.homework.is_reminding = false;
         }
+        self.screen.narrator.rescue.take_if(|_| rescue::is_ended_by(&command));
         self.prepare_for(&command);
         self.close_server_menu_for(&command);
         self.uncover_sheet(&command);

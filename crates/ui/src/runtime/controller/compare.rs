@@ -236,22 +236,17 @@ impl Controller {
         }
     }
 
-    /// Builds the attack that a lesson's step shows. It runs while the step plays.
-    pub(crate) fn race_view(&mut self) -> Option<RaceView> {
+    /// Advances the attack that a lesson's step shows. It runs while the step plays.
+    pub(super) fn follow_race(&mut self) {
         let player = self.session.run.kind.lesson();
         let options = player.and_then(|player| RaceOptions::of_step(&player.shown_step()?));
         let seed = self.simulation().world().seed();
         let now = self.simulation().world().now();
-        let width = self.compare_width();
 
         // Another step or another seed is another attack.
         self.race.take_if(|watch| Some(watch.options) != options || watch.seed != seed);
-        if self.is_covered() {
-            return None;
-        }
-        let options = options?;
-        let player = player?;
-        let step = player.step()?;
+        let Some((options, player)) = options.zip(player) else { return };
+        let Some(step) = player.step() else { return };
 
         // The attack is as far along as the step. A step that takes no time shows its end, once its
         // question is answered.
@@ -261,7 +256,12 @@ impl Controller {
         };
         let watch = self.race.get_or_insert_with(|| Watch::new(options, seed));
         watch.seek_part(part.min(1.0));
-        let mut view = RaceView::of(watch, width.into());
+    }
+
+    pub(super) fn race_view(&self) -> Option<RaceView> {
+        let player =
+            self.lesson().filter(|player| player.step().is_some() && !self.is_covered())?;
+        let mut view = RaceView::of(self.race.as_ref()?, self.compare_width().into());
         // The attack's chances of success could give away the answer to the step's question.
         if player.is_asking() {
             view.chances.clear();
@@ -299,12 +299,15 @@ impl Controller {
         }
     }
 
-    /// Builds Compare, if it is on screen. A comparison that is far behind catches up in the frames,
-    /// and shows its progress meanwhile.
-    pub(crate) fn compare_view(&mut self) -> Option<CompareView> {
+    /// Keeps the comparison at the end of the run. One that is far behind catches up in the frames.
+    pub(super) fn follow_comparison(&mut self) {
         if !self.is_comparison_behind() || self.comparing.is_none() {
             self.advance_comparison();
         }
+    }
+
+    /// Builds Compare, if it is on screen.
+    pub(super) fn compare_view(&self) -> Option<CompareView> {
         if self.is_covered() {
             return None;
         }

@@ -116,23 +116,4 @@ impl Controller {
             }
         }
     }
-
-    /// Brings the state that follows from the run up to date. Called before the page is built.
-    pub(crate) fn process_events(&mut self) {
-        self.screen.spent_button.take_if(|spent| spent.until_ms <= self.platform.clock_ms());
-        self.sync_lesson_branch();
-        self.follow_attacks();
-        self.sync_tampering();
-        self.sync_clock();
-        // Screen readers hear of the events since the last call.
-        if let Some(text) = self.news() {
-            self.screen.announcement = text.into();
-        }
-        self.skip_announcements();
-    }
-
-    /// Keeps the events up to the moment that is shown from being announced to screen readers.
-    pub(super) fn skip_announcements(&mut self) {
-        self.screen.announced_up_to = self.simulation().trace().last_id();
-    }
 }

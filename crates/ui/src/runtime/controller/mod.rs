@@ -7,7 +7,8 @@
 //! be tested natively (`tests`).
 //!
 //! The driver calls [`Controller::execute`] for each command (`commands`), and
-//! [`Controller::advance_frame`] for each animation frame (`frame`). The other modules add the
+//! [`Controller::advance_frame`] for each animation frame (`frame`). To draw, it calls
+//! [`Controller::update`], and then reads [`Controller::page`]. The other modules add the
 //! controller's methods, one topic each.
 //!
 //! # The way out
@@ -34,6 +35,7 @@ mod homework;
 mod lesson;
 mod lesson_loader;
 mod navigation;
+mod page;
 mod platform;
 mod playback;
 mod press;
@@ -44,6 +46,7 @@ mod search;
 mod server_menu;
 mod settings;
 mod shortcuts;
+mod sidebar;
 mod strip;
 mod switch;
 mod tamper;
@@ -51,15 +54,19 @@ mod tamper;
 mod tests;
 mod time_travel;
 mod tour;
+mod update;
 mod view_models;
 mod workspace;
 
 pub(crate) use commands::{BrowserRequest, Sequel};
 pub(crate) use lesson_loader::Start;
+pub(crate) use page::PageModel;
 pub(crate) use platform::{Effect, Platform};
-pub(crate) use reload::SavedScreen;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use {playback::FAST_FORWARD_WORK_MS, screen::Drawn};
+pub(crate) use playback::FAST_FORWARD_WORK_MS;
+pub(crate) use reload::SavedScreen;
+pub(crate) use sidebar::{OpenPanel, Sidebar};
+pub(crate) use update::Views;
 
 use super::session::{LoadTicket, Session};
 use crate::features::race::watch::Watch;

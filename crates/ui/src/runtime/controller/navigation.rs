@@ -8,7 +8,7 @@ use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::Panel;
 use crate::model::tool::LabStart;
 use crate::platform::address::{self, Tool};
-use crate::runtime::session::Place;
+use crate::runtime::session::{Place, Route};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::{Action, given_logs};
 use std::rc::Rc;
@@ -122,6 +122,14 @@ impl Controller {
             None if self.is_learning() => Some(Place::Learn),
             None => Some(self.session.run_place()),
         }
+    }
+
+    /// Closes whatever covers the run, and follows Back, Forward or a new address.
+    pub(crate) fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
+        self.cancel_loading();
+        self.show_tool(None);
+        self.screen.state.look.panel = None;
+        self.switch(|session| session.follow_address(address, was_visited))
     }
 
     pub(crate) fn open_learn(&mut self) {

@@ -14,7 +14,7 @@ pub(crate) trait Platform {
     /// Returns the real time in milliseconds. It only paces the work, and must never reach the
     /// simulation.
     fn clock_ms(&self) -> f64;
-    /// Returns the date, which only tells the earlier of two answers.
+    /// Returns the date, for answers and the list of banks.
     fn unix_seconds(&self) -> u64;
     fn random(&self) -> u64;
     fn prefers_reduced_motion(&self) -> bool;
@@ -25,6 +25,8 @@ pub(crate) trait Platform {
     fn has_sidebar(&self) -> bool;
     /// Whether a page of another site shows this one in a frame, which has a storage of its own.
     fn is_in_foreign_frame(&self) -> bool;
+    /// Whether the browser has promised not to evict the storage.
+    fn is_storage_persistent(&self) -> bool;
 
     /// Reads a preference of the user, which all tabs share.
     fn storage_get(&self, key: &str) -> Option<String>;

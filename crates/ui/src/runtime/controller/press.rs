@@ -2,7 +2,7 @@
 //! undo it.
 
 use super::Controller;
-use crate::features::sidebar::{Actions, Narration, Slot};
+use crate::features::sidebar::{Actions, Suggestion};
 use crate::model::command::Command;
 use crate::model::selection::{Panel, Selection};
 use raftbank_sim::sim::{Action, ActionKind};
@@ -12,7 +12,7 @@ const DOUBLE_PRESS_MS: f64 = 500.0;
 
 /// The button that has just partitioned or healed. It stays, disabled, before its opposite appears.
 pub(super) struct SpentButton {
-    slot: Slot,
+    slot: Suggestion,
     pub until_ms: f64,
 }
 
@@ -29,7 +29,7 @@ impl Controller {
         if is_in_slot {
             let until_ms = self.platform.clock_ms() + DOUBLE_PRESS_MS;
             self.screen.spent_button =
-                Some(SpentButton { slot: Slot { command: None, ..slot }, until_ms });
+                Some(SpentButton { slot: Suggestion { command: None, ..slot }, until_ms });
         }
     }
 
@@ -61,11 +61,11 @@ impl Controller {
         self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
     }
 
-    pub(super) fn keep_spent_button(&self, narration: &mut Narration) {
-        if let Some(spent) = &self.screen.spent_button
-            && let Some(Actions { slots: [.., slot] }) = &mut narration.actions
-        {
-            slot.clone_from(&spent.slot);
+    pub(super) fn main_actions(&self) -> Actions {
+        let mut actions = Actions::of(self.simulation().world(), self.simulation().trace());
+        if let Some(spent) = &self.screen.spent_button {
+            actions.slots[2].clone_from(&spent.slot);
         }
+        actions
     }
 }

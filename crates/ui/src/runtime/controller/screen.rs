@@ -1,17 +1,15 @@
 //! The state of the page that is not part of the session (the open runs and their storage), and the
 //! commands that change it: the selection, notices, banners and the display mode.
 
+use super::page::Details;
 use super::press::SpentButton;
 use super::{Controller, Effect};
-use crate::features::chain_strip::Strip;
 use crate::features::diagram::menu::ServerMenu;
 use crate::features::lesson::step_view::StepView;
 use crate::features::narrator::Narrator;
 use crate::features::settings::draft::Draft;
-use crate::features::sidebar::Narration;
 use crate::features::sidebar::banner::Banner;
 use crate::features::tracker::Follower;
-use crate::features::workspace::ViewModel;
 use crate::model::command::Command;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::{Selection, UiState};
@@ -27,7 +25,8 @@ pub(crate) struct Screen {
     pub(crate) display: Display,
     pub(crate) state: UiState,
     pub(crate) schedule: RenderSchedule,
-    pub(crate) drawn: Drawn,
+    /// The details that were drawn last. Selecting a block scrolls to it only if it is out of view.
+    pub(crate) drawn: Details,
     /// The text for screen readers, and the last event that was considered for it.
     pub(crate) announcement: Rc<str>,
     pub(crate) announced_up_to: EventId,
@@ -52,15 +51,6 @@ pub(crate) struct Screen {
     pub(crate) is_printing: bool,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(crate) needs_paint: bool,
-}
-
-/// The view models that were drawn last. Some commands refer to what the user can see: selecting a
-/// block scrolls to it only if it is out of view.
-#[derive(Default)]
-pub(crate) struct Drawn {
-    pub(crate) strip: Option<Rc<Strip>>,
-    pub(crate) views: Vec<ViewModel>,
-    pub(crate) narration: Option<Rc<Narration>>,
 }
 
 impl Screen {

@@ -1,6 +1,7 @@
 //! Translates keyboard shortcuts into commands, depending on the current state.
 
 use super::Controller;
+use crate::features::narrator::Narration;
 use crate::features::workspace::{Tab, WorkspaceCommand};
 use crate::model::command::{Command, LessonCommand, SearchCommand, ServerMenuCommand, Travel};
 use crate::model::queries::isolation::is_cut_off;
@@ -71,7 +72,7 @@ impl Controller {
 
     /// Returns the question behind the sidebar's "Why?" button.
     fn sidebar_question(&self) -> Option<Question> {
-        Some(self.screen.drawn.narration.as_ref()?.why.as_ref()?.1.clone())
+        if let Narration::Bank(bank) = self.narration() { Some(bank.why.question) } else { None }
     }
 
     /// Whether the headline is in view, and its "Why?" has not been answered.

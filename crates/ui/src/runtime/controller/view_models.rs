@@ -1,17 +1,16 @@
 //! Builds the view models that depend on several parts of the controller's state, such as the
-//! sidebar's narration. The driver puts them together into a page.
+//! sidebar's narration. `page` puts them together.
 
-use super::Controller;
+use super::{Controller, PageModel};
 use crate::features::diagram::PageContext;
+use crate::features::diagram::controls::Controls;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
 use crate::features::lesson::step_view::{Gestures, names_mining, names_prev_log, serial_numbers};
 use crate::features::lesson::tour::is_tour;
-use crate::features::narrator::NarrationInput;
+use crate::features::narrator::{Narration, NarrationInput};
 use crate::features::share::print::Printout;
-use crate::features::sidebar::Narration;
 use crate::features::timeline::TimelineBar;
-use crate::features::workspace::ViewModel;
 use crate::model::queries::labels;
 use crate::model::selection::{Selection, ViewState};
 use crate::platform::address::Display;
@@ -24,45 +23,38 @@ use std::rc::Rc;
 const LABEL_MS_MIN: u64 = 1_000;
 
 impl Controller {
-    /// Builds the sidebar's narration, and sets the diagram's highlights to match it.
-    pub(crate) fn narration(&mut self) -> Rc<Narration> {
-        if let Some(player) = self.session.run.kind.lesson_mut() {
-            let has_forged = self.screen.state.emphasis.tampered.is_some();
-            player.observe_tour(self.session.run.branches.shown(), has_forged);
-        }
+    pub(crate) fn narration(&self) -> Narration {
+        self.screen.narrator.narration(&self.narration_input())
+    }
 
-        // The narrator chooses among a lesson, a banner, an alarm and the state of the bank.
-        let banners = self.session.banners();
-        let undone = self.session.undo_message();
-        let input = NarrationInput {
-            simulation: self.session.run.branches.shown(),
-            looks_back: self.session.run.branches.viewed().looks_back(),
-            is_playing: self.is_playing(),
-            at_ms: self.platform.clock_ms(),
+    pub(super) fn narration_input(&self) -> NarrationInput<'_> {
+        NarrationInput {
+            simulation: self.simulation(),
             kind: &self.session.run.kind,
             display: self.screen.display,
-            banners: &banners,
+            looks_back: self.branches().viewed().looks_back(),
+            is_playing: self.is_playing(),
+            at_ms: self.platform.clock_ms(),
+            banners: self.session.banners(),
             loading: self.loading_progress(),
-            undoable: undone.as_deref(),
+            undoable: self.session.undo_message(),
             can_save: self.session.can_save(),
             earlier_breaches: &self.session.run.earlier_breaches,
             is_explaining: self.screen.state.is_explaining,
-        };
-        let mut narration = self.screen.narrator.narration(&input);
-        self.keep_spent_button(&mut narration);
-        if narration.is_lesson() {
-            narration.marking = self.marking();
         }
-        // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
-        narration.is_about_raft = input.kind.is_about_raft();
+    }
 
-        // The diagram highlights what the text is about.
-        let emphasis = &mut self.screen.state.emphasis;
-        emphasis.lit.clone_from(&narration.lit);
-        emphasis.goal = narration.goal;
-        emphasis.is_without_terms = narration.hides_terms;
-        emphasis.is_about_raft = narration.is_about_raft;
-        Rc::new(narration)
+    /// Adds a server's menu to the diagram's controls, and adapts them to a challenge.
+    pub(crate) fn complete_controls(&self, mut controls: Controls) -> Controls {
+        controls.remedies.retain(|(remedy, _)| self.allows(std::slice::from_ref(&remedy.action)));
+        controls.menu = self.shown_server_menu();
+        // In a challenge, it can matter which server a client asks.
+        if self.has_challenge()
+            && let Some(form) = &mut controls.form
+        {
+            form.offer_servers(self.simulation().world());
+        }
+        controls
     }
 
     pub(crate) fn inspector(&self) -> Option<Rc<Inspector>> {
@@ -103,15 +95,6 @@ impl Controller {
         })
     }
 
-    /// Builds the narration, and then the open workspace views, which share its highlights.
-    pub(crate) fn narration_and_views(&mut self) -> (Rc<Narration>, Vec<ViewModel>) {
-        let narration = self.narration();
-        let state = &self.screen.state;
-        let open = if state.look.workspace { state.dock.open.shown() } else { Vec::new() };
-        let views = open.into_iter().map(|tab| ViewModel::of(tab, self.branches(), state));
-        (narration, views.collect())
-    }
-
     pub(crate) fn timeline(&self) -> TimelineBar {
         let mut timeline = TimelineBar::of(self.branches(), self.seek_target());
         // The checkers often see a violation before the harm that a lesson asks about.
@@ -123,18 +106,18 @@ impl Controller {
 
     /// Builds the printout of the open lesson, or else of the moment that is shown. Unless
     /// `has_answers` says otherwise, answers are printed only once the lesson is finished.
-    pub(crate) fn printout(
-        &self,
-        narration: &Narration,
-        inspector: Option<&Inspector>,
-        has_answers: Option<bool>,
-    ) -> Printout {
+    pub(crate) fn printout(&self, page: &PageModel, has_answers: Option<bool>) -> Printout {
         let lesson = self.followed_lesson().and_then(|player| {
             Printout::of_lesson(player.prepared(), has_answers.unwrap_or(player.is_done()))
         });
         lesson.unwrap_or_else(|| {
-            let inspector = if narration.comes_first { None } else { inspector };
-            Printout::of(self.branches(), &self.screen.state.look, &narration.says, inspector)
+            let inspector = page.details.inspector.as_deref().filter(|_| page.card().is_none());
+            Printout::of(
+                self.branches(),
+                &self.screen.state.look,
+                page.narration.headline(),
+                inspector,
+            )
         })
     }
 

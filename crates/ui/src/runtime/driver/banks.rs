@@ -3,7 +3,7 @@
 //! The session does no I/O itself: it leaves a `Request`, and continues when it gets the `Reply`.
 
 use super::{Driver, Runtime};
-use crate::features::banks::{BankList, Listing};
+use crate::features::banks::Listing;
 use crate::model::command::BankId;
 use crate::model::selection::Panel;
 use crate::platform::browser;
@@ -90,18 +90,6 @@ impl Driver {
             }
             self.refresh();
         }
-    }
-
-    /// Returns the list of banks, while its panel is open.
-    pub(super) fn bank_list(&self) -> Option<BankList> {
-        (self.controller.screen.state.look.panel == Some(Panel::Banks)).then(|| {
-            let branches = self.controller.branches();
-            let shows_own = self.controller.session.run.kind.is_own()
-                && branches.viewed().id() == branches.live().id();
-            let list =
-                BankList::of(self.controller.session.listing(), shows_own, browser::unix_ms());
-            if browser::is_persistent() { list } else { list.warning_of_eviction() }
-        })
     }
 }
 

@@ -2,9 +2,7 @@
 
 use super::Driver;
 use crate::features::diagram::Emphasis;
-use crate::features::diagram::controls::Controls;
 use crate::model::command::DiagramCommand;
-use std::slice;
 
 /// The part of the page that a gesture has changed.
 #[derive(PartialEq, Eq)]
@@ -54,21 +52,6 @@ impl Driver {
         if let Some(compared) = branches.compared() {
             screen.needs_paint |= self.other_diagram.paint(compared.shown(), view_state);
         }
-    }
-
-    /// Builds the client cards, a server's menu, and the buttons that a challenge does not forbid.
-    pub(super) fn controls(&self) -> Controls {
-        let controller = &self.controller;
-        let mut controls = self.diagram.controls(controller.simulation());
-        controls.remedies.retain(|(remedy, _)| controller.allows(slice::from_ref(&remedy.action)));
-        controls.menu = controller.shown_server_menu();
-        // In a challenge, it can matter which server a client asks.
-        if controller.has_challenge()
-            && let Some(form) = &mut controls.form
-        {
-            form.offer_servers(controller.simulation().world());
-        }
-        controls
     }
 
     pub(super) fn handle_gesture(&mut self, gesture: DiagramCommand) -> Redraw {

@@ -2,7 +2,6 @@
 
 use super::diagram::Redraw;
 use super::{Driver, Runtime};
-use crate::features::sidebar::rescue;
 use crate::model::command::Command;
 use crate::platform::browser;
 use crate::runtime::controller::{BrowserRequest, Sequel};
@@ -15,11 +14,6 @@ impl Driver {
             && self.handle_gesture(gesture) == Redraw::Diagram
         {
             return self.paint();
-        }
-        // Some commands dismiss the notice about a bank that was recovered after the storage was
-        // cleared.
-        if rescue::is_ended_by(&command) {
-            self.controller.screen.narrator.rescue = None;
         }
         match self.controller.execute(command) {
             Sequel::Refresh => {}

@@ -62,7 +62,7 @@ impl Driver {
         let narration = &self.shown.as_ref()?.narration;
         let world = self.controller.simulation().world();
         let title = format!("Raftbank · {} · seed {}", format_time(world.now()), world.seed());
-        let figure = options.figure(&narration.says).svg(self.controller.simulation());
+        let figure = options.figure(narration.headline()).svg(self.controller.simulation());
         image::export_svg(&figure, options, &title)
     }
 

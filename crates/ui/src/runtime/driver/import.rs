@@ -148,7 +148,7 @@ impl Driver {
             // shows the result.
             Kind::Excerpt | Kind::Disk => {
                 self.controller.screen.narrator.receipt =
-                    Some(receipt::narration(self.controller.simulation().world(), text));
+                    Some(receipt::report(self.controller.simulation().world(), text));
             }
             Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
             _ => {

@@ -33,10 +33,9 @@ mod storage;
 pub mod worker;
 
 pub(crate) use open_run::open_run;
-pub(crate) use render::PageModel;
 pub use storage::prepare;
 
-use super::controller::{Controller, Effect, Start};
+use super::controller::{Controller, Effect, PageModel, Start};
 use super::session::{Environment, Session};
 use crate::features::diagram::component::{DIAGRAM_ID, LiveDiagram, OTHER_DIAGRAM_ID};
 use crate::features::sidebar::banner::Banner;

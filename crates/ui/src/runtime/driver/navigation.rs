@@ -25,11 +25,7 @@ impl Driver {
         }
         self.controller.lay_out_for(display);
         self.set_display_class();
-        self.controller.cancel_loading();
-        self.controller.show_tool(None);
-        self.controller.screen.state.look.panel = None;
-        let was_visited = browser::was_visited();
-        let route = self.controller.switch(|session| session.follow_address(&address, was_visited));
+        let route = self.controller.follow_address(&address, browser::was_visited());
         self.take_route(route, runtime);
     }
 

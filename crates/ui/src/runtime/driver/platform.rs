@@ -41,6 +41,10 @@ impl Platform for Browser {
         Display::of(&address) != Display::Embed || EmbedParts::of(&address) == EmbedParts::Story
     }
 
+    fn is_storage_persistent(&self) -> bool {
+        browser::is_persistent()
+    }
+
     fn is_in_foreign_frame(&self) -> bool {
         browser::is_in_foreign_frame()
     }

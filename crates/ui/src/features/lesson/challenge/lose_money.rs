@@ -4,9 +4,10 @@
 use super::rounds::{Round, RoundProgress};
 use super::{cue, listed};
 use crate::features::lesson::narration::lesson_button;
+use crate::features::lesson::page::{ChallengePage, Means};
 use crate::features::lesson::player::{LessonPlayer, Phase};
 use crate::features::sidebar::{
-    Actions, ButtonStyle, Claim, Footer, FooterButton, Headline, Narration, Suggestion, Tone,
+    ButtonStyle, Claim, Footer, FooterButton, Headline, Suggestion, Title, Tone,
 };
 use crate::model::command::{Command, LessonCommand, SearchCommand};
 use crate::model::queries::losses::{self, Loss, LossKind};
@@ -28,7 +29,7 @@ pub(super) fn narration(
     round: Round,
     progress: &RoundProgress,
     simulation: &Simulation,
-) -> Narration {
+) -> ChallengePage {
     let world = simulation.world();
     let actions = world.actions().get(round.from.actions..).unwrap_or_default();
     // The past, other branches and the solution are not graded, but they are counted too.
@@ -36,37 +37,37 @@ pub(super) fn narration(
         if progress.losses.is_empty() { losses::losses(world) } else { progress.losses.clone() };
     let faults = faults::list(actions, simulation.checkers().committed()).len();
     let lost = losses::total(&losses);
-    let mut narration = Narration {
+    let mut page = ChallengePage {
         counters: vec![
             (thousands(faults as u64), plural(faults, "fault", "faults")),
             (thousands(lost), if lost == 1 { "coin lost" } else { "coins lost" }),
         ],
-        ..Narration::titled(Tone::Name, "Challenge", typeset(round.task))
+        ..ChallengePage::new(typeset(round.task))
     };
     if progress.is_choosing {
-        return choice(narration, player, round);
+        return choice(page, player, round);
     }
 
     // Once money is lost, the loss and its cause take the place of the task.
     if let Some(first) = losses.first() {
-        narration.says = losses::describe(first, &losses);
-        narration.because = Some(("", cause(first, round, actions, simulation)));
+        page.headline = losses::describe(first, &losses);
+        page.explanation = Some(cause(first, round, actions, simulation));
     }
     match player.progress() {
-        Some(progress) if progress.shows_solution => solution(narration, player),
-        _ if losses.is_empty() => open(narration, round, progress, actions, simulation),
-        _ => won(narration, player, round, actions),
+        Some(progress) if progress.shows_solution => solution(page, player),
+        _ if losses.is_empty() => open(page, round, progress, actions, simulation),
+        _ => won(page, player, round, actions),
     }
 }
 
 /// Completes the narration of a round that has lost no money yet.
 fn open(
-    narration: Narration,
+    page: ChallengePage,
     round: Round,
     progress: &RoundProgress,
     actions: &[Stamped],
     simulation: &Simulation,
-) -> Narration {
+) -> ChallengePage {
     let world = simulation.world();
     let faults = faults::list(actions, simulation.checkers().committed()).len();
     let has_stopped = matches!(
@@ -103,13 +104,13 @@ fn open(
     let is_cued = progress.cued_at == Some(world.turn());
     // With a rule off, the task says what to do next, and stays.
     let survival = if round.rule().is_none() { faults::latest(actions) } else { None };
-    Narration {
-        says: survival.map_or(narration.says, |fault| why_it_survived(fault, simulation)),
-        actions: Some(Actions::of(world, simulation.trace())),
+    ChallengePage {
+        headline: survival.map_or(page.headline, |fault| why_it_survived(fault, simulation)),
+        means: Means::Actions,
         prompt: if is_cued { cue::offer(world) } else { None },
         note: typeset(note),
-        foot: Footer::new("", buttons),
-        ..narration
+        footer: Footer::new("", buttons),
+        ..page
     }
 }
 
@@ -138,24 +139,22 @@ fn why_it_survived(fault: ActionKind, simulation: &Simulation) -> String {
 
 /// Completes the narration of a round in which the visitor has made the bank lose money.
 fn won(
-    narration: Narration,
+    page: ChallengePage,
     player: &LessonPlayer,
     round: Round,
     actions: &[Stamped],
-) -> Narration {
+) -> ChallengePage {
     let buttons = vec![start_again(ButtonStyle::Button), choose_rule(round, ButtonStyle::Main)];
-    Narration {
-        who: "Challenge done".to_owned(),
-        tone: Tone::Done,
+    ChallengePage {
+        title: Title::new(Tone::Done, "Challenge done"),
         moves: listed("Your moves", &player.moves(actions)),
-        foot: Footer::new("", buttons),
-        comes_first: true,
-        ..narration
+        footer: Footer::new("", buttons),
+        ..page
     }
 }
 
 /// Completes the narration while the round's own solution is shown.
-fn solution(narration: Narration, player: &LessonPlayer) -> Narration {
+fn solution(page: ChallengePage, player: &LessonPlayer) -> ChallengePage {
     let first = match player.phase() {
         Phase::Explained => {
             lesson_button("Other rules", ButtonStyle::Button, LessonCommand::ChooseRule(true))
@@ -163,15 +162,16 @@ fn solution(narration: Narration, player: &LessonPlayer) -> Narration {
         _ => lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next),
     };
     let again = lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again);
-    Narration {
+    ChallengePage {
+        means: Means::Watching,
         moves: listed("One way to do it", &player.solution_moves()),
-        foot: Footer::new("", vec![first, again]),
-        ..narration
+        footer: Footer::new("", vec![first, again]),
+        ..page
     }
 }
 
 /// Offers the rounds that have a rule off.
-fn choice(narration: Narration, player: &LessonPlayer, current: Round) -> Narration {
+fn choice(page: ChallengePage, player: &LessonPlayer, current: Round) -> ChallengePage {
     let rounds = Round::all(player.prepared()).enumerate();
     let suggestion = |(index, round): (usize, Round)| {
         let (rule, command) = (round.rule()?, Command::Story(LessonCommand::Round(index)));
@@ -186,13 +186,12 @@ fn choice(narration: Narration, player: &LessonPlayer, current: Round) -> Narrat
         buttons.push(lesson_button("All rules on", ButtonStyle::Bare, LessonCommand::Round(0)));
         buttons.push(FooterButton::new("Find a failure", ButtonStyle::Bare, search));
     }
-    Narration {
-        comes_first: true,
-        says: "Switch off one rule, and find the failure that it prevents.".to_owned(),
-        deeds: rounds.filter_map(suggestion).collect(),
+    ChallengePage {
+        headline: "Switch off one rule, and find the failure that it prevents.".to_owned(),
+        suggestions: rounds.filter_map(suggestion).collect(),
         note: "The bank starts again without that rule.".to_owned(),
-        foot: Footer::new("", buttons),
-        ..narration
+        footer: Footer::new("", buttons),
+        ..page
     }
 }
 

@@ -11,9 +11,9 @@ mod tests;
 use super::challenge_progress::ChallengeProgress;
 use super::moves::Move;
 use super::narration::{lesson_button, next_lesson_button};
+use super::page::{ChallengePage, Means, MoveList};
 use super::player::{LessonPlayer, Phase};
-use super::review;
-use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
+use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::actions::is_cut;
 use crate::model::selection::Panel;
@@ -38,36 +38,32 @@ pub(super) fn narration(
     player: &LessonPlayer,
     progress: &ChallengeProgress,
     simulation: &Simulation,
-) -> Narration {
+) -> ChallengePage {
     // *Try to make the bank lose money* is played in rounds, and has its own narration.
     if let Some((round, progress)) = player.round() {
         return lose_money::narration(player, round, progress, simulation);
     }
-    let Some(challenge) = &player.playback().challenge else { return Narration::default() };
+    let Some(challenge) = &player.playback().challenge else { return ChallengePage::default() };
     let goal = &challenge.goal;
-    // Only a solution that came in a link has a grade.
-    if let Some(grade) = player.grade() {
-        return review::narration(player, grade, goal);
-    }
 
     // The feedback is about the present attempt. Until that has any, the last failure takes its
     // place.
     let mut tries: Vec<_> = progress.failures.iter().map(|why| typeset(why)).collect();
     let status = progress.status(simulation.world()).map(|why| typeset(&why));
     let feedback = status.or_else(|| tries.pop().map(|why| format!("Last attempt: {why}")));
-    let narration = Narration {
+    let page = ChallengePage {
         feedback,
         tries,
         goal: who_should_lead(goal).map(|server| (server, progress.is_won())),
-        ..Narration::titled(Tone::Name, "Challenge", typeset(&goal.sentence))
+        ..ChallengePage::new(typeset(&goal.sentence))
     };
     if progress.shows_solution {
-        return solution(narration, player, goal);
+        return solution(page, player, goal);
     }
     match progress.attempt().map(|attempt| attempt.outcome()) {
-        Some(Outcome::Met(_)) => won(narration, player, progress, challenge),
-        Some(Outcome::Failed(_)) => failed(narration, progress),
-        Some(Outcome::Open) | None => open(narration, goal, progress, simulation.world()),
+        Some(Outcome::Met(_)) => won(page, player, progress, challenge),
+        Some(Outcome::Failed(_)) => failed(page, progress),
+        Some(Outcome::Open) | None => open(page, goal, progress, simulation.world()),
     }
 }
 
@@ -80,23 +76,24 @@ fn who_should_lead(goal: &Goal) -> Option<ServerId> {
 
 /// Completes the narration of an attempt that is not decided yet.
 fn open(
-    narration: Narration,
+    page: ChallengePage,
     goal: &Goal,
     progress: &ChallengeProgress,
     world: &World,
-) -> Narration {
+) -> ChallengePage {
     let hint = if progress.has_hint { goal.hint.as_ref() } else { None };
     let mut buttons = buttons(progress);
     if is_split(world) {
         let open_links = Command::Dock(WorkspaceCommand::Open(Tab::Links));
         buttons.insert(1, FooterButton::new("Show links", ButtonStyle::Bare, open_links));
     }
-    Narration {
-        because: hint.map(|hint| ("", typeset(hint))),
-        deeds: permitted_actions(progress, world),
+    ChallengePage {
+        means: Means::Diagram,
+        explanation: hint.map(|hint| typeset(hint)),
+        suggestions: permitted_actions(progress, world),
         note: switched_off(progress),
-        foot: Footer::new("", buttons),
-        ..narration
+        footer: Footer::new("", buttons),
+        ..page
     }
 }
 
@@ -106,10 +103,10 @@ fn is_split(world: &World) -> bool {
 }
 
 /// Completes the narration of a failed attempt. It keeps the help button, and stresses Start again.
-fn failed(narration: Narration, progress: &ChallengeProgress) -> Narration {
+fn failed(page: ChallengePage, progress: &ChallengeProgress) -> ChallengePage {
     let again = lesson_button("Start again", ButtonStyle::Main, LessonCommand::Again);
     let help = buttons(progress).swap_remove(0);
-    Narration { comes_first: true, foot: Footer::new("", vec![help, again]), ..narration }
+    ChallengePage { footer: Footer::new("", vec![help, again]), ..page }
 }
 
 /// Returns the help button, which offers a hint and then the solution, and Start again.
@@ -124,11 +121,11 @@ fn buttons(progress: &ChallengeProgress) -> Vec<FooterButton> {
 
 /// Reports a solved challenge, and whether the challenge's own solution is shorter.
 fn won(
-    narration: Narration,
+    page: ChallengePage,
     player: &LessonPlayer,
     progress: &ChallengeProgress,
     challenge: &Challenge,
-) -> Narration {
+) -> ChallengePage {
     let made = player.moves(&progress.actions);
     let shortest = player.solution_moves().len();
     let note = if made.len() > shortest {
@@ -140,26 +137,21 @@ fn won(
     let share =
         FooterButton::new("Share solution", ButtonStyle::Button, Command::Show(Some(Panel::Share)));
     let buttons = [again, share].into_iter().chain(next_lesson_button(player));
-    Narration {
-        comes_first: true,
-        who: "Challenge done".to_owned(),
-        tone: Tone::Done,
-        says: format!("You did it. It took you {}.", count_in_words(made.len(), "move")),
-        because: challenge.goal.success.as_ref().map(|why| ("", typeset(why))),
+    ChallengePage {
+        title: Title::new(Tone::Done, "Challenge done"),
+        headline: format!("You did it. It took you {}.", count_in_words(made.len(), "move")),
+        explanation: challenge.goal.success.as_ref().map(|why| typeset(why)),
         moves: listed("Your moves", &made),
         note,
         feedback: None,
         tries: Vec::new(),
-        foot: Footer::new("", buttons.collect()),
-        ..narration
+        footer: Footer::new("", buttons.collect()),
+        ..page
     }
 }
 
 /// Formats moves as a list under a heading.
-pub(super) fn listed(
-    heading: &'static str,
-    moves: &[Move],
-) -> Option<(&'static str, Vec<(String, String)>)> {
+pub(super) fn listed(heading: &'static str, moves: &[Move]) -> Option<MoveList> {
     let row = |made: &Move| (short_time(made.at), typeset(&made.says));
     let mut rows: Vec<_> = moves.iter().take(MOVES_MAX).map(row).collect();
     if moves.len() > MOVES_MAX {
@@ -170,21 +162,22 @@ pub(super) fn listed(
 }
 
 /// Narrates the challenge's own solution while it plays.
-fn solution(narration: Narration, player: &LessonPlayer, goal: &Goal) -> Narration {
+fn solution(page: ChallengePage, player: &LessonPlayer, goal: &Goal) -> ChallengePage {
     let is_over = player.phase() == Phase::Explained;
     let mut buttons =
         vec![lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again)];
     if !is_over {
         buttons.insert(0, lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next));
     }
-    Narration {
-        because: goal.success.as_ref().filter(|_| is_over).map(|why| ("", typeset(why))),
+    ChallengePage {
+        means: Means::Watching,
+        explanation: goal.success.as_ref().filter(|_| is_over).map(|why| typeset(why)),
         moves: listed("The moves", &player.solution_moves()),
         feedback: None,
         tries: Vec::new(),
         note: "This is one way to do it.".to_owned(),
-        foot: Footer::new("", buttons),
-        ..narration
+        footer: Footer::new("", buttons),
+        ..page
     }
 }
 

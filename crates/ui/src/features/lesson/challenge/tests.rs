@@ -2,8 +2,9 @@
 
 use super::rounds::Round;
 use crate::features::lesson::narration;
+use crate::features::lesson::page::ChallengePage;
 use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
-use crate::features::sidebar::{ButtonStyle, Narration, Tone};
+use crate::features::sidebar::{ButtonStyle, Tone};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::faults::edits_a_disk;
 use crate::model::queries::losses::{self, LossKind, losses};
@@ -73,8 +74,8 @@ impl Visit {
         let _ = self.simulation.act(parse_action(&format!("restart {server}")).unwrap());
     }
 
-    fn narration(&self) -> Narration {
-        narration::narration(&self.player, &self.simulation).unwrap()
+    fn narration(&self) -> ChallengePage {
+        narration::narration(&self.player, &self.simulation).unwrap().into_challenge()
     }
 
     fn counters(&self) -> String {
@@ -122,8 +123,9 @@ fn faults_are_counted_and_lose_nothing_with_all_rules_on() {
     assert!(visit.player.has_rounds() && visit.player.stop().is_none());
     assert_eq!(visit.counters(), "0 faults, 0 coins lost");
     assert!(!visit.allows("lie S1 two-chains") && !visit.allows("chaos hostile"));
-    let offer =
-        |visit: &Visit| visit.narration().foot.ways.pop().map(|button| (button.name, button.look));
+    let offer = |visit: &Visit| {
+        visit.narration().footer.ways.pop().map(|button| (button.name, button.look))
+    };
     assert_eq!(offer(&visit), Some(("Switch off a rule".to_owned(), ButtonStyle::Button)));
 
     for actions in ["Alice: transfer Bob 10, crash S2", "restart S2, isolate S1", "heal"] {
@@ -149,8 +151,11 @@ fn tampering_with_a_majority_stops_the_bank_and_with_every_copy_loses_the_paymen
     visit.tamper("S5");
     let won = visit.narration();
     assert_eq!(visit.counters(), "5 faults, 10 coins lost");
-    assert_eq!(won.says, "Bob lost 10. No server still has Alice’s payment of 10 in block\u{a0}2.");
-    assert!(won.because.unwrap().1.starts_with("No rule prevents that."));
+    assert_eq!(
+        won.headline,
+        "Bob lost 10. No server still has Alice’s payment of 10 in block\u{a0}2."
+    );
+    assert!(won.explanation.unwrap().starts_with("No rule prevents that."));
     assert!(visit.player.is_done());
 }
 
@@ -158,7 +163,7 @@ fn tampering_with_a_majority_stops_the_bank_and_with_every_copy_loses_the_paymen
 fn each_rule_on_offer_loses_money_and_is_named() {
     let mut first = Visit::of_round(0);
     first.player.choose_rule(true);
-    let offers = first.narration().deeds;
+    let offers = first.narration().suggestions;
     let reports = [
         "Alice was charged twice: the payment was 10, but 20 left the account.",
         "Alice was charged too much: the payment was 10, but 11 left the account.",
@@ -177,8 +182,8 @@ fn each_rule_on_offer_loses_money_and_is_named() {
         visit.follow_solution();
         let won = visit.narration();
         let rule = Round::all(visit.player.prepared()).nth(index).unwrap().rule().unwrap();
-        assert_eq!((won.tone, won.says.as_str()), (Tone::Done, report));
-        assert!(won.because.unwrap().1.ends_with(rules::label(rule)));
+        assert_eq!((won.title.tone, won.headline.as_str()), (Tone::Done, report));
+        assert!(won.explanation.unwrap().ends_with(rules::label(rule)));
         assert!(visit.player.is_done());
     }
 }

@@ -2,9 +2,10 @@
 
 use super::ENDINGS;
 use crate::features::lesson::narration;
+use crate::features::lesson::page::SummaryPage;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::race::RaceOptions;
-use crate::features::sidebar::{ButtonStyle, Narration};
+use crate::features::sidebar::ButtonStyle;
 use crate::model::command::{Command, CompareCommand};
 use crate::testing::end_of;
 use raftbank_bank::base::{ServerId, Time};
@@ -17,12 +18,12 @@ use std::rc::Rc;
 const CONFIRMATIONS: &str = "confirmations_and_the_double_spend";
 
 /// Returns a lesson's last page, and the run that is shown beside it.
-fn last_page(name: &str, source: Source) -> (Narration, Simulation) {
+fn last_page(name: &str, source: Source) -> (SummaryPage, Simulation) {
     let scenario = Scenario::parse(find(name).unwrap().text()).unwrap();
     let player =
         LessonPlayer::new(Rc::new(prepare_lesson_exactly(&scenario).unwrap()), source, usize::MAX);
     let run = end_of(player.from().part_of(&player.playback().run));
-    (narration::narration(&player, &run).unwrap(), run)
+    (narration::narration(&player, &run).unwrap().into_summary(), run)
 }
 
 fn course(name: &str) -> Source {
@@ -111,7 +112,7 @@ fn only_the_courses_own_text_has_the_offer_and_it_is_the_main_button() {
     for ending in &ENDINGS {
         let (page, _) = last_page(ending.lesson, course(ending.lesson));
         assert_eq!(page.offer.unwrap().buttons[0].look, ButtonStyle::Main);
-        assert!(page.foot.ways.iter().all(|button| button.look != ButtonStyle::Main));
+        assert!(page.footer.ways.iter().all(|button| button.look != ButtonStyle::Main));
     }
     assert_eq!(last_page(CONFIRMATIONS, Source::Text(String::new())).0.offer, None);
     assert_eq!(last_page("terms", course("terms")).0.offer, None);

@@ -23,8 +23,9 @@ pub(super) use progress::TourProgress;
 pub(crate) use slides::forgery;
 
 use super::narration::{lesson_button, next_or_skip};
+use super::page::{StepPage, TourGuidance};
 use super::player::LessonPlayer;
-use crate::features::sidebar::{ButtonStyle, FooterButton, Narration};
+use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::members;
 use progress::Stage;
@@ -102,45 +103,44 @@ pub(crate) fn route_request(player: &LessonPlayer, action: &mut Action, world: &
 /// Adapts a step's narration: it says how the task stands, offers the next move, and *Next* once
 /// the task is done.
 pub(super) fn narration(
-    mut narration: Narration,
+    mut page: StepPage,
     player: &LessonPlayer,
     progress: &TourProgress,
     simulation: &Simulation,
-) -> Narration {
+) -> StepPage {
     let (world, step) = (simulation.world(), player.step_index());
     let task = TASKS[step];
 
     // Whether the step's last button is Next or Skip depends on the task here.
-    narration.foot.ways.pop();
-    narration.foot.ways.push(next_or_skip(progress.result.is_some() || progress.has_stopped()));
+    page.footer.ways.pop();
+    page.footer.ways.push(next_or_skip(progress.result.is_some() || progress.has_stopped()));
     if progress.stage == Stage::Failed {
-        narration.says = BEYOND_REPAIR.to_owned();
+        page.headline = BEYOND_REPAIR.to_owned();
     }
 
     // The spotlight is on the only server. After Back, the others have joined.
     if members(world).voters().len() > 1 {
-        narration.lit.clear();
+        page.spotlight.clear();
     }
 
     let title = player.step().and_then(|step| step.caption.as_deref()).unwrap_or_default();
-    narration.who = format!("{}. {}", step + 1, title.trim_end_matches('.'));
+    page.title.text = format!("{}. {}", step + 1, title.trim_end_matches('.'));
     if let Some(stop) = &progress.stop {
-        narration.who += &format!(": {}", stop.kind.title());
-        narration.says = stop.kind.rule().to_owned();
+        page.title.text += &format!(": {}", stop.kind.title());
+        page.headline = stop.kind.rule().to_owned();
     }
 
     // Hashes appear with the first payment, whose mining explains them.
     let has_request = world.clients().any(|client| !client.requests().is_empty());
     let (feedback, prompt) = guidance(task, progress, world);
-    Narration {
+    page.tour = TourGuidance {
         feedback,
-        is_feedback_announced: true,
         prompt,
         has_tracker: !matches!(task, Task::Crash | Task::Election | Task::Forge),
         hides_terms: task < Task::Election,
         hides_hashes: task == Task::PayOnOneServer && !has_request,
-        ..narration
-    }
+    };
+    page
 }
 
 /// Returns the sentence below the text of the visitor's step, or the result of a slide that has

@@ -64,16 +64,18 @@ impl Visit {
         self.branches.shown().world()
     }
 
-    fn narration(&self) -> Narration {
-        lesson::narration(&self.player, self.branches.shown()).expect("the tour is open")
+    fn narration(&self) -> StepPage {
+        lesson::narration(&self.player, self.branches.shown())
+            .expect("the tour is open")
+            .into_step()
     }
 
     fn feedback(&self) -> String {
-        self.narration().feedback.unwrap_or_default().replace('\u{a0}', " ")
+        self.narration().tour.feedback.unwrap_or_default().replace('\u{a0}', " ")
     }
 
     fn prompt(&self) -> String {
-        self.narration().prompt.map(|button| button.name).unwrap_or_default()
+        self.narration().tour.prompt.map(|button| button.name).unwrap_or_default()
     }
 
     /// Lists the committed payments, each with the index of its block.
@@ -127,7 +129,8 @@ impl Visit {
         };
         assert_eq!(request, PlaybackRequest::Play, "no other bank is loaded");
         set_up(&mut self.player, &mut self.branches, &mut self.mirror);
-        assert_ne!(self.narration().says, BEYOND_REPAIR, "step {}", self.player.step_index() + 1);
+        let is_ready = self.player.is_done() || self.narration().headline != BEYOND_REPAIR;
+        assert!(is_ready, "step {}", self.player.step_index() + 1);
         self.assert_kept(&before);
     }
 
@@ -147,11 +150,11 @@ impl Visit {
         for _ in 0..200 {
             self.wait(reading);
             let narration = self.narration();
-            let onward = narration.foot.ways.last().expect("a button leads on");
+            let onward = narration.footer.ways.last().expect("a button leads on");
             if onward.name == "Next" && !is_under_way(&self.player) {
                 return pressed;
             }
-            let Some(prompt) = narration.prompt else {
+            let Some(prompt) = narration.tour.prompt else {
                 self.wait(Span::ms(300));
                 continue;
             };
@@ -172,7 +175,7 @@ fn each_step_waits_for_its_moves_however_long_the_visitor_reads() {
         let (mut visit, mut verbs, mut counts) = (Visit::at(0), Vec::new(), Vec::new());
         for step in 0..TASKS.len() {
             let shown = visit.narration();
-            assert_eq!((shown.hides_terms, shown.hides_hashes), (step < 4, step == 0));
+            assert_eq!((shown.tour.hides_terms, shown.tour.hides_hashes), (step < 4, step == 0));
             let pressed = visit.finish_task(reading);
             let verb = |name: &String| name.split(' ').next().unwrap_or_default().to_owned();
             verbs.push(pressed.iter().map(verb).collect::<Vec<_>>().join(" "));
@@ -279,7 +282,7 @@ fn back_and_a_reload_keep_the_bank() {
     }
     (1..TASKS.len()).for_each(|_| visit.go(LessonCommand::Back));
     assert_eq!(visit.feedback(), "This bank has grown to five servers, so this step is over.");
-    assert!(visit.narration().lit.is_empty(), "no member is dimmed");
+    assert!(visit.narration().spotlight.is_empty(), "no member is dimmed");
 }
 
 #[test]
@@ -343,7 +346,7 @@ fn only_the_visitor_replaces_a_bank_that_is_beyond_repair() {
     visit.act_all("crash S1; edit S1 block/2 \"damaged\"");
     assert_eq!(visit.player.proceed(), PlaybackRequest::Play);
     set_up(&mut visit.player, &mut visit.branches, &mut visit.mirror);
-    assert_eq!(visit.narration().says, BEYOND_REPAIR);
+    assert_eq!(visit.narration().headline, BEYOND_REPAIR);
     assert_eq!(visit.prompt(), "Go on with a new bank");
 
     let simulation = visit.branches.shown();
@@ -381,7 +384,8 @@ fn each_slide_waits_on_its_result() {
         assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay);
         let branches = replay(stop.part_of(&player.playback().run));
         let (simulation, world) = (branches.shown(), branches.shown().world());
-        let caption = lesson::caption(&player, simulation).expect("the tour is open").says;
+        let caption =
+            lesson::caption(&player, simulation).expect("the tour is open").into_step().headline;
         let leaders = raftbank_text::list_or_nobody(world.leaders().map(|leader| leader.id()));
         let cut = if is_cut(world) { ", cut" } else { "" };
         let forged = forgery(&player, world).and_then(|edit| edit.differences(&Logs::of(world)));

@@ -1,9 +1,9 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
-use super::super::{Check, Narration, lie, receipt};
+use super::super::{Alarm, Check, lie, receipt};
 use super::violations::play_to_end;
 use crate::features::narrator::NarrationInput;
-use crate::features::narrator::Narrator;
+use crate::features::narrator::{Narration, Narrator};
 use crate::features::run_kind::RunKind;
 use crate::platform::address::Display;
 use expect_test::{Expect, expect};
@@ -18,14 +18,20 @@ fn two_chains() -> Simulation {
     play_to_end(TWO_CHAINS)
 }
 
-fn check(narration: &Narration, expected: &Expect) {
-    let mut text = format!("{}\n{}\n", narration.who, narration.says);
-    text += narration.because.as_ref().map_or("", |(_, because)| because);
+fn check_receipt(report: &receipt::Receipt, expected: &Expect) {
+    let receipt::Receipt { title, headline, signed, explanation, .. } = report.clone();
+    let explanation = Some(explanation);
+    check(&Alarm { title, headline, signed, explanation, ..Alarm::default() }, expected);
+}
+
+fn check(narration: &Alarm, expected: &Expect) {
+    let mut text = format!("{}\n{}\n", narration.title.text, narration.headline);
+    text += narration.explanation.as_deref().unwrap_or_default();
     for card in &narration.signed {
         text += &format!("\n[{}] {}", card.to, card.says);
         card.rows.iter().for_each(|(what, value)| text += &format!("; {what}: {value}"));
     }
-    for suggestion in &narration.deeds {
+    for suggestion in &narration.suggestions {
         text += &format!("\n- {}: {}", suggestion.name, suggestion.about);
     }
     expected.assert_eq(&text.replace('\u{a0}', " "));
@@ -36,7 +42,7 @@ fn a_proved_lie_is_shown_with_what_its_liar_signed() {
     let simulation = two_chains();
     let accountability = simulation.checkers().accountability().expect("servers sign");
     let (event, found) = accountability.convictions().next().expect("S3 is convicted");
-    let narration = lie::narration(&simulation, event, found);
+    let narration = lie::alarm(&simulation, event, found);
     assert_eq!(narration.signed.len(), 2);
     check(
         &narration,
@@ -62,7 +68,11 @@ fn each_signature_is_checked_in_its_turn() {
     for step in 0..4 {
         let narration = lie::checked(simulation.world(), found, step).expect("servers sign");
         checks.push([narration.signed[0].check, narration.signed[1].check]);
-        text.push(format!("{} {}", narration.says, narration.because.expect("it says why").1));
+        text.push(format!(
+            "{} {}",
+            narration.headline,
+            narration.explanation.expect("it says why")
+        ));
     }
     let [waits, now, done] = [Check::Waits, Check::Now, Check::Done];
     assert_eq!(checks, [[waits, waits], [now, waits], [done, now], [done, done]]);
@@ -80,9 +90,9 @@ fn a_bad_signature_fails_its_check() {
     let mut found = *accountability.convictions().next().expect("S3 is convicted").1;
     found.signatures[1].0[9] ^= 1;
     let step = |step| lie::checked(simulation.world(), &found, step).expect("servers sign");
-    assert_eq!(step(1).says, "The first signature is genuine.");
-    assert_eq!(step(2).says, "The second signature is not genuine.");
-    assert_eq!(step(3).says, "So nothing is proved against S3.");
+    assert_eq!(step(1).headline, "The first signature is genuine.");
+    assert_eq!(step(2).headline, "The second signature is not genuine.");
+    assert_eq!(step(3).headline, "So nothing is proved against S3.");
     assert_eq!(step(3).signed[1].check, Check::Failed);
 }
 
@@ -105,9 +115,11 @@ fn a_bank_agrees_only_with_what_it_has_committed() {
         ("", &pruned, "Cannot tell.", "by a snapshot"),
         ("identity=1", other, "Cannot tell.", "another bank"),
     ] {
-        let because =
-            receipt::narration(signed_bank(settings, then).world(), &receipt).because.unwrap();
-        assert!(because.0 == label && because.1.contains(reason), "{then}: {because:?}");
+        let report = receipt::report(signed_bank(settings, then).world(), &receipt);
+        assert!(
+            report.lead_in == label && report.explanation.contains(reason),
+            "{then}: {report:?}"
+        );
     }
 }
 
@@ -116,9 +128,9 @@ fn changed_members_count_only_where_the_bank_confirms_them() {
     let bank =
         signed_bank("", "members S1\nrun 1s\nsnapshot S1\nAlice: transfer Bob 4 via S1\nrun 1s");
     let receipt = receipt_of(&bank, 1);
-    assert_eq!(receipt::narration(bank.world(), &receipt).because.unwrap().1, "This bank agrees.");
-    let elsewhere = receipt::narration(signed_bank("", "run 1s").world(), &receipt);
-    assert_eq!(elsewhere.says, "This receipt proves nothing.");
+    assert_eq!(receipt::report(bank.world(), &receipt).explanation, "This bank agrees.");
+    let elsewhere = receipt::report(signed_bank("", "run 1s").world(), &receipt);
+    assert_eq!(elsewhere.headline, "This receipt proves nothing.");
 }
 
 fn receipt_of(simulation: &Simulation, number: u8) -> String {
@@ -131,8 +143,8 @@ fn receipt_of(simulation: &Simulation, number: u8) -> String {
 fn a_receipt_is_compared_with_the_chains_of_this_bank() {
     let simulation = two_chains();
     let alice = receipt_of(&simulation, 1);
-    check(
-        &receipt::narration(simulation.world(), &alice),
+    check_receipt(
+        &receipt::report(simulation.world(), &alice),
         &expect![[r#"
         A receipt
         Alice paid Bob 4. A majority has signed for block 3.
@@ -142,8 +154,8 @@ fn a_receipt_is_compared_with_the_chains_of_this_bank() {
     );
     let forged = alice.replace(r#""amount":4"#, r#""amount":9"#);
     assert_ne!(forged, alice);
-    check(
-        &receipt::narration(simulation.world(), &forged),
+    check_receipt(
+        &receipt::report(simulation.world(), &forged),
         &expect![[r#"
             A receipt
             This receipt proves nothing.
@@ -160,7 +172,7 @@ fn narrate(simulation: &Simulation) -> Narration {
         display: Display::Page,
         is_playing: false,
         at_ms: 0.0,
-        banners: &[],
+        banners: Vec::new(),
         loading: None,
         undoable: None,
         can_save: true,
@@ -178,6 +190,6 @@ fn a_server_with_a_rule_switched_off_is_not_called_a_liar() {
         let simulation = play_to_end(text);
         let accountability = simulation.checkers().accountability().expect("servers sign");
         assert!(accountability.lies().next().is_some(), "its signatures contradict each other");
-        assert_eq!(narrate(&simulation).who, who);
+        assert_eq!(narrate(&simulation).frame().0.text, who);
     }
 }

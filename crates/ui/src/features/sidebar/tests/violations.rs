@@ -24,13 +24,15 @@ fn narrated(rule: Rule) -> String {
         .expect("the run exists");
     let simulation = play_to_end(&text);
     let found = violation::first(&simulation).expect("an invariant is violated");
-    let narration = violation::narration(&simulation, found);
+    let narration = violation::alarm(&simulation, found, &Default::default());
     assert_eq!(narration.rule.as_ref().map(|(rule, _)| *rule), Some(rule));
-    let [go, again] = narration.deeds.as_slice() else { panic!("{:?}", narration.deeds) };
+    let [go, again] = narration.suggestions.as_slice() else {
+        panic!("{:?}", narration.suggestions)
+    };
     assert_eq!(again.name, "Run it again with the rule on");
     let Some(Command::Jump(event)) = go.command else { panic!("{go:?}") };
     assert!(simulation.trace().get(EventId(event)).is_some(), "the event is not in the trace");
-    format!("{}\n- {}: {}\n  {}\n", narration.says, go.name, go.about, narration.foot.says)
+    format!("{}\n- {}: {}\n  {}\n", narration.headline, go.name, go.about, narration.footer.says)
 }
 
 #[test]

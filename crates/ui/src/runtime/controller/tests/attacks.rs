@@ -42,11 +42,7 @@ fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
         while tab.controller.session.run.attacks.is_preparing() {
             (0..5).for_each(|_| tab.frame(100.0));
             seen += &tab.view().sidebar;
-            let controller = &mut tab.controller;
-            seen += &format!(
-                "{:?}",
-                controller.screen.follower.tracker(&controller.session.run.branches)
-            );
+            seen += &format!("{:?}", tab.controller.page().tracker);
             assert!(tab.browser.now_ms.get() < 240_000.0);
         }
         println!("{} s: {expected:?}", tab.browser.now_ms.get() / 1000.0);
@@ -55,7 +51,7 @@ fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
         }
     }
     tab.press("Next");
-    let ending = tab.controller.ending().unwrap();
+    let ending = tab.ending().unwrap();
     assert_eq!(ending.headline, VERDICT);
     assert!(ending.rows[3].description.ends_with("10 became 50."), "{ending:#?}");
     assert_eq!(ending.note.unwrap(), "The last three did not touch your saved bank.");
@@ -64,7 +60,7 @@ fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
 
     tab.reload();
     tab.follow(1);
-    assert_eq!(tab.controller.ending().unwrap().rows, ending.rows);
+    assert_eq!(tab.ending().unwrap().rows, ending.rows);
 }
 
 #[test]
@@ -90,7 +86,7 @@ fn other_banks_take_the_attacks_themselves() {
     for config in banks.into_iter().take(effort(1, 5)) {
         let mut tab = Tab::open(config.clone(), 7);
         tab.follow(PRESSES);
-        let note = tab.controller.ending().and_then(|ending| ending.note);
+        let note = tab.ending().and_then(|ending| ending.note);
         assert!(note.is_some_and(|note| note.starts_with("The last three")), "{config:?}");
     }
 }
@@ -103,7 +99,7 @@ fn an_example_stands_in_for_a_bank_that_cannot_take_an_attack() {
         tab.follow(2);
         assert!(tab.view().sidebar.contains("An unsaved example, because your bank"));
         tab.follow(PRESSES - 2);
-        assert_eq!(tab.controller.ending().unwrap().headline, VERDICT);
+        assert_eq!(tab.ending().unwrap().headline, VERDICT);
         assert_eq!(tab.world().actions().len(), 1, "the own bank has only the first payment");
     }
 }
@@ -127,7 +123,7 @@ fn the_progress_of_release_0_5_0_is_continued() {
     let mut tab = Tab::open(signed(3), 0xfa8a_ae4b_5034_afc7);
     tab.controller.restore_attacks(stored["raftbank-attacks"].as_str().unwrap());
     tab.follow(3);
-    let ending = tab.controller.ending().unwrap();
+    let ending = tab.ending().unwrap();
     assert_eq!(ending.headline, VERDICT);
     assert_eq!(ending.rows[1].description, "You cut off S4, the leader.");
 }
@@ -139,11 +135,11 @@ fn the_progress_of_release_0_6_0_is_continued() {
     let mut tab = Tab::open(signed(3), 0x6a01_a30f_65d3_1313);
     tab.controller.restore_attacks(stored["raftbank-attacks"].as_str().unwrap());
     for _ in 0..PRESSES {
-        if tab.controller.ending().is_none() {
+        if tab.ending().is_none() {
             tab.follow(1);
         }
     }
-    let ending = tab.controller.ending().unwrap();
+    let ending = tab.ending().unwrap();
     assert_eq!(ending.rows[0].description, "You crashed S2, the leader.");
     assert_eq!(ending.rows[1].description, "You cut off S3, the leader, and S1.");
 }

@@ -1,5 +1,6 @@
 //! A fake [`Platform`], and methods that play the driver's part in a test.
 
+use crate::features::lesson::page::StepPage;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::Command;
@@ -71,7 +72,7 @@ impl Controller {
     /// Does the part of drawing the page that changes the controller.
     pub(super) fn refresh(&mut self) {
         self.screen.schedule.record_full_refresh();
-        self.process_events();
+        self.update();
     }
 
     /// Runs frames until the run is paused and nothing is loading.
@@ -98,6 +99,11 @@ impl Controller {
     pub(super) fn open_lesson(&mut self, name: &str, step: usize) {
         let text = library::find(name).unwrap().text().to_owned();
         self.receive_lesson(name, Some(text), Start::At(step));
+        self.refresh();
+    }
+
+    pub(super) fn step(&self) -> StepPage {
+        self.page().narration.step().expect("a step is shown").clone()
     }
 
     pub(super) fn player(&self) -> &LessonPlayer {
@@ -127,6 +133,10 @@ impl Platform for Browser {
 
     fn has_sidebar(&self) -> bool {
         !self.hides_sidebar
+    }
+
+    fn is_storage_persistent(&self) -> bool {
+        true
     }
 
     fn is_in_foreign_frame(&self) -> bool {

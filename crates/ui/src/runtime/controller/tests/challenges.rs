@@ -55,9 +55,10 @@ fn a_challenge_pauses_when_it_is_won_and_can_be_tried_again() {
 fn every_challenge_offers_the_gestures_that_it_names_and_no_forbidden_one() {
     let (mut with_links, mut without_drag) = (0, 0);
     for entry in Chapter::Challenges.lessons() {
-        let mut controller = challenge(entry.name);
+        let controller = challenge(entry.name);
         let narration = controller.narration();
-        let names_links = narration.deeds.iter().any(|deed| deed.about.contains(" link"));
+        let suggestions = &narration.challenge().unwrap().suggestions;
+        let names_links = suggestions.iter().any(|suggestion| suggestion.about.contains(" link"));
         let may_drag = controller.allows(&[parse_action("partition S1 | S2 S3").unwrap()]);
         let (simulation, emphasis) = (controller.simulation(), &controller.screen.state.emphasis);
         for pane in [Pane::new(928, 596), Pane::new(928, 424), Pane::new(390, 430)] {

@@ -17,7 +17,7 @@ fn in_steps() -> Controller {
 
 #[test]
 fn compare_opens_paused_at_the_end_of_its_first_step() {
-    let mut controller = in_steps();
+    let controller = in_steps();
     assert_eq!(controller.now(), STEPS[0].stop);
     assert!(!controller.is_playing());
     let view = controller.compare_view().unwrap();

@@ -5,6 +5,7 @@ mod restoring;
 mod revisions;
 
 use super::browser::{Browser, act, open};
+use super::sight::View;
 use crate::features::hand_in::LAST_ROUND_ONLY;
 use crate::features::hand_in::marking::Keeping;
 use crate::features::lesson::player::Source;
@@ -91,7 +92,7 @@ impl Controller {
     }
 
     fn offers_hand_in(&mut self) -> bool {
-        self.narration().deeds.iter().any(|deed| deed.name == "Hand in your answers")
+        View::of(self).button("Hand in your answers").is_some()
     }
 }
 
@@ -263,6 +264,7 @@ fn of_the_rounds_only_the_last_is_handed_in_and_the_panel_says_so() {
         assert_eq!(lessons.iter().any(|work| is_solved(text(LOSE_MONEY), work)), is_included);
         let warnings = controller.open_panel().warnings;
         assert_eq!(warnings.concat().contains(LAST_ROUND_ONLY), !is_included);
+        controller.send(Command::Show(None));
     }
 }
 

@@ -9,6 +9,7 @@ mod interruption;
 mod lessons;
 mod playback;
 mod settings;
+mod sight;
 mod slides;
 mod tab;
 mod time_travel;

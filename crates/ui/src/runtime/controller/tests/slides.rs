@@ -8,16 +8,16 @@ use raftbank_engine::scenario::library::TOUR;
 
 /// Lets a slide play, and returns its caption and result once it has stayed at rest for a while.
 fn resting_slide(controller: &mut Controller) -> String {
-    assert_eq!(controller.narration().feedback, None, "the result is not told in advance");
+    assert_eq!(controller.step().tour.feedback, None, "the result is not told in advance");
     controller.watch();
     let rested_at = controller.now();
     for _ in 0..20 {
         controller.frame(500.0);
     }
     assert_eq!(controller.now(), rested_at);
-    let narration = controller.narration();
-    let result = narration.feedback.as_deref().expect("the bank shows the slide's subject");
-    format!("{} {result}", narration.says).replace('\u{a0}', " ")
+    let narration = controller.step();
+    let result = narration.tour.feedback.as_deref().expect("the bank shows the slide's subject");
+    format!("{} {result}", narration.headline).replace('\u{a0}', " ")
 }
 
 #[test]

@@ -1,13 +1,12 @@
-//! A whole tab without a browser: the controller, its storage, the driver's work, and what a
-//! visitor sees and can press.
+//! A whole tab without a browser: the controller, its storage and the driver's work.
 
 use super::browser::Browser;
+use super::sight::View;
+use crate::features::attacks::Ending;
 use crate::features::sidebar::imported_run::Origin;
-use crate::features::sidebar::{AnswerState, Narration};
-use crate::features::sidebar_content::Content;
-use crate::model::command::{Command, LessonCommand};
+use crate::model::command::Command;
 use crate::platform::address::Display;
-use crate::runtime::controller::{Controller, Effect, SavedScreen};
+use crate::runtime::controller::{Controller, Effect, SavedScreen, Sidebar};
 use crate::runtime::session::tests::browser::{Site, small_config};
 use crate::runtime::session::{Load, OpenMode, Output};
 use raftbank_bank::base::{Rule, Rules, Span};
@@ -25,26 +24,6 @@ pub(super) struct Tab {
     pub browser: Browser,
     pub controller: Controller,
     pub has_opened_lesson: bool,
-}
-
-/// A button in the sidebar, or one of the three main actions.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Button {
-    pub label: String,
-    /// `None` while it is disabled.
-    pub command: Option<Command>,
-}
-
-/// The visible part of the page.
-#[derive(Debug, Default, PartialEq)]
-pub(super) struct View {
-    /// The debug form of the view models in the sidebar, which holds all their text.
-    pub sidebar: String,
-    pub buttons: Vec<Button>,
-    pub actions: Vec<Button>,
-    pub has_tracker: bool,
-    /// The state of the diagram, the timeline and the top bar.
-    surroundings: String,
 }
 
 /// Returns the settings of a bank that signs, as the page's first does, and is quick to simulate.
@@ -170,10 +149,6 @@ impl Tab {
         }
         self.site.take_snapshots();
         self.controller.refresh();
-        // The tour follows the run while its narration is built.
-        if self.controller.is_in_tour() {
-            self.controller.narration();
-        }
     }
 
     pub(super) fn import(&mut self, run: &str, origin: Origin) {
@@ -187,93 +162,12 @@ impl Tab {
         self.controller.switch(|session| session.show_loaded(load)).unwrap();
     }
 
-    pub(super) fn view(&mut self) -> View {
-        let narration = self.controller.narration();
-        let controller = &self.controller;
-        let surroundings = (
-            self.world().turn(),
-            controller.is_playing(),
-            controller.session.status(),
-            controller.screen.state.look,
-            controller.session.listing().open,
-        );
-        let mut view = View { surroundings: format!("{surroundings:?}"), ..View::default() };
-        for slot in narration.actions.iter().flat_map(|actions| &actions.slots) {
-            view.actions.push(Button { label: slot.name.clone(), command: slot.command.clone() });
-        }
-        view.show(&controller.screen.notice);
-        if controller.screen.state.look.panel.is_some() {
-            view.show(&controller.settings_view());
-            view.offer("Close", Some(Command::Show(None)));
-            return view;
-        }
-
-        let (inspector, tamper) = (controller.inspector(), controller.tamper_panel());
-        if let Some(ending) = controller.ending() {
-            view.show(&ending);
-            view.offer("Keep playing", Some(Command::Select(None)));
-            return view;
-        }
-        if let Some(title) = controller.sandbox_title() {
-            view.show(&title);
-            view.offer("Back to your bank", Some(Command::Return));
-        }
-        let content = Content::of(&narration, inspector.as_ref(), tamper.as_ref());
-        match content {
-            Content::Tamper(panel) => {
-                view.show(panel);
-                for (label, command) in &panel.buttons {
-                    view.offer(label, command.clone().map(Command::Tamper));
-                }
-                view.offer("Close", Some(Command::Select(None)));
-            }
-            Content::Inspector(inspector) | Content::InspectorInLesson(inspector) => {
-                view.show(&inspector.say);
-                view.offer("Close", Some(Command::Select(None)));
-            }
-            Content::Narration => view.narrate(&narration),
-        }
-        if let Some(panel) = controller.attacks_panel(&narration, content) {
-            view.show(&panel);
-            if let Some(next) = &panel.next {
-                view.offer(&format!("Next {}", next.label), next.command.clone());
-            }
-        }
-        view
-    }
-}
-
-impl View {
-    pub(super) fn button(&self, words: &str) -> Option<&Button> {
-        self.actions.iter().chain(&self.buttons).find(|button| button.label.starts_with(words))
+    pub(super) fn view(&self) -> View {
+        View::of(&self.controller)
     }
 
-    fn show(&mut self, view_model: &dyn std::fmt::Debug) {
-        self.sidebar += &format!("{view_model:?}\n").replace("\\u{a0}", " ");
-    }
-
-    fn offer(&mut self, label: &str, command: Option<Command>) {
-        self.buttons.push(Button { label: label.to_owned(), command });
-    }
-
-    fn narrate(&mut self, narration: &Narration) {
-        self.show(&Narration { actions: None, ..narration.clone() });
-        self.has_tracker = narration.has_tracker;
-        let skip = narration.marking.iter().flat_map(|marking| &marking.skip);
-        for button in narration.prompt.iter().chain(&narration.foot.ways).chain(skip) {
-            self.offer(&button.name, Some(button.command.clone()));
-        }
-        for suggestion in narration.deeds.iter().chain(&narration.way_out) {
-            self.offer(&suggestion.name, suggestion.command.clone());
-        }
-        for (position, option) in narration.ask.iter().flat_map(|(_, options)| options).enumerate()
-        {
-            let answer = Command::Story(LessonCommand::Answer(position));
-            let is_open = option.state == AnswerState::Open;
-            self.offer(&format!("Answer {position}"), is_open.then_some(answer));
-        }
-        if let Some((label, command)) = &narration.leave {
-            self.offer(label, Some(command.clone()));
-        }
+    pub(super) fn ending(&self) -> Option<Ending> {
+        let Sidebar::Ending(ending) = self.controller.page().sidebar else { return None };
+        Some(Ending::clone(&ending))
     }
 }

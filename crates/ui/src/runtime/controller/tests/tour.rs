@@ -37,11 +37,11 @@ fn at_timeout(reading_ms: u64) -> Controller {
 fn next_stop(controller: &mut Controller) -> String {
     controller.skip_ms(5_000);
     assert!(!controller.is_playing(), "the tour has not stopped");
-    controller.narration().who.clone()
+    controller.step().title.text.clone()
 }
 
 fn report(controller: &mut Controller) -> String {
-    controller.narration().feedback.clone().unwrap_or_default().replace('\u{a0}', " ")
+    controller.step().tour.feedback.clone().unwrap_or_default().replace('\u{a0}', " ")
 }
 
 fn candidate(controller: &Controller) -> ServerId {
@@ -52,17 +52,17 @@ fn candidate(controller: &Controller) -> ServerId {
 #[test]
 fn the_first_payment_stops_at_its_mined_block() {
     let mut controller = tour_at(0);
-    assert_eq!(controller.narration().actions, None, "the step has the only Pay button");
+    assert_eq!(controller.page().actions, None, "the step has the only Pay button");
     controller.send(act("Carol: transfer Bob 10"));
     controller.watch();
-    assert_eq!(controller.narration().who, "1. One server: mining");
+    assert_eq!(controller.step().title.text, "1. One server: mining");
     let card = controller.strip().unwrap().cards.pop().unwrap();
     let tries = raftbank_text::thousands(card.nonce + 1);
     assert_eq!(
         report(&mut controller),
         format!("S1 tried {tries} nonces for block 2. The last one gave the hash {}…", card.hash)
     );
-    assert!(!controller.narration().hides_hashes);
+    assert!(!controller.step().tour.hides_hashes);
 
     controller.send(NEXT);
     controller.send(NEXT);
@@ -76,7 +76,7 @@ fn a_refused_payment_leads_back_to_the_task() {
     next_stop(&mut controller);
     controller.send(NEXT);
     controller.skip_ms(1_000);
-    assert_eq!(controller.narration().prompt.as_ref().unwrap().name, "Pay Bob 10");
+    assert_eq!(controller.step().tour.prompt.as_ref().unwrap().name, "Pay Bob 10");
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn no_way_of_going_on_passes_a_stop_of_the_election() {
             assert!(leader(controller.simulation().world()).is_none());
             presses.iter().for_each(|press| controller.send(press.clone()));
             controller.watch();
-            assert_eq!(controller.narration().who, title, "{presses:?}");
+            assert_eq!(controller.step().title.text, title, "{presses:?}");
             reports.push(report(&mut controller));
         }
         let expected = [
@@ -110,11 +110,11 @@ fn the_reported_votes_are_those_that_the_servers_hold() {
     let mut controller = tour_at(ELECTION);
     let mut splits = 0;
     for _ in 0..effort(25, 200) {
-        let crash = controller.narration().prompt.clone().unwrap().command;
+        let crash = controller.step().tour.prompt.clone().unwrap().command;
         controller.send(crash);
         while next_stop(&mut controller) != MAJORITY {
             let (said, is_at_votes) =
-                (report(&mut controller), controller.narration().who == VOTES);
+                (report(&mut controller), controller.step().title.text == VOTES);
             let ballots = said.split('.').filter_map(|sentence| sentence.split_once(" voted for "));
             for (voters, chosen) in ballots.filter(|_| is_at_votes) {
                 for voter in voters.split([' ', ',']).filter_map(|word| word.parse().ok()) {
@@ -162,7 +162,7 @@ fn elections_that_nobody_can_win_have_no_stops() {
     controller.send(act("crash S3"));
     controller.skip_ms(3_000);
     assert!(controller.is_playing());
-    assert_eq!(controller.narration().prompt.as_ref().unwrap().name, "Set this step up again");
+    assert_eq!(controller.step().tour.prompt.as_ref().unwrap().name, "Set this step up again");
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn back_and_a_reload_at_a_stop_begin_the_election_again() {
     controller.send(Command::Story(LessonCommand::Back));
     for mut controller in [controller, reloaded] {
         assert_eq!(report(&mut controller), "The tour restarted S1.");
-        let crash = controller.narration().prompt.clone().unwrap().command;
+        let crash = controller.step().tour.prompt.clone().unwrap().command;
         controller.send(crash);
         assert_eq!(next_stop(&mut controller), TIMEOUT);
     }

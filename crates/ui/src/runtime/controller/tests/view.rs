@@ -106,8 +106,7 @@ fn the_ledger_has_a_steps_spotlight_as_soon_as_the_step_is_shown() {
     let mut controller = open();
     controller.open_lesson("old_blocks_do_not_count", 0);
     for expected in [[true, true, false, false, false], [false, false, true, true, true]] {
-        controller.follow_step_view();
-        let (_, views) = controller.narration_and_views();
+        let views = controller.page().details.views;
         let [ViewModel::Ledger(ledger)] = &views[..] else { panic!("the Ledger is not open") };
         let lit: Vec<bool> = ledger.lines[1..].iter().map(|line| !line.is_dimmed).collect();
         assert_eq!(lit, expected);

@@ -2,7 +2,7 @@
 //! which the session's [`rescue`] moves to the archive, the list of banks that are not open. This
 //! module runs that in the browser, and keeps the notice about it until the page is drawn.
 
-use crate::features::sidebar::Narration;
+use crate::features::sidebar::Notice;
 use crate::features::sidebar::rescue::{listed, postponed};
 use crate::platform::browser;
 use crate::runtime::driver::banks::ask_archive;
@@ -12,7 +12,7 @@ use raftbank_bank::disk::journal::Batch;
 use std::cell::RefCell;
 
 thread_local! {
-    static NOTICE: RefCell<Option<Narration>> = const { RefCell::new(None) };
+    static NOTICE: RefCell<Option<Notice>> = const { RefCell::new(None) };
 }
 
 /// A reason why the journal's copy has to wait for the next visit.
@@ -41,6 +41,6 @@ pub(crate) fn report_failure(error: &RescueError) {
 }
 
 /// Takes the notice about a rescue, if there was one.
-pub(crate) fn take_rescue_notice() -> Option<Narration> {
+pub(crate) fn take_rescue_notice() -> Option<Notice> {
     NOTICE.take()
 }

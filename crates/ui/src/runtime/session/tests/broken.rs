@@ -3,7 +3,7 @@
 use super::browser::{START_AGAIN, Site, names, pay, small_config, wait};
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Account;
-use crate::features::sidebar::{Narration, violation};
+use crate::features::sidebar::{Alarm, violation};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::{leader_id, running};
 use crate::model::selection::UiState;
@@ -39,13 +39,13 @@ fn act(session: &mut Session, actions: &str) {
     wait(session);
 }
 
-fn alarm(session: &Session) -> Option<Narration> {
+fn alarm(session: &Session) -> Option<Alarm> {
     let shown = session.run.branches.shown();
     Some(violation::in_own_bank(shown, violation::first(shown)?, &session.run.earlier_breaches))
 }
 
 fn blame(session: &Session) -> String {
-    alarm(session).expect("an invariant is violated").because.expect("the alarm has a cause").1
+    alarm(session).expect("an invariant is violated").explanation.expect("the alarm has a cause")
 }
 
 fn bobs_card(session: &Session) -> u64 {
@@ -64,7 +64,7 @@ fn check_way_out(site: &Site, mut session: Session) {
     let mut expected = bobs_card(&session);
     let broken = session.listing();
     let image = session.run.image().unwrap();
-    assert_eq!(alarm(&session).unwrap().deeds[0].command, Some(REBUILD));
+    assert_eq!(alarm(&session).unwrap().suggestions[0].command, Some(REBUILD));
     for _ in 0..2 {
         assert_eq!(site.send(&mut session, REBUILD), []);
     }
@@ -95,7 +95,7 @@ fn a_bank_that_0_5_left_forked_shows_the_majoritys_balances_and_the_loss() {
         for paid in 0..2 {
             assert_eq!(bobs_card(&session), balance + paid, "{name}");
             assert_eq!(session.run.entry.balances[1].1, balance + paid, "{name}");
-            assert!(alarm(&session).unwrap().says.starts_with("Bob’s 10 are gone."), "{name}");
+            assert!(alarm(&session).unwrap().headline.starts_with("Bob’s 10 are gone."), "{name}");
             assert!(fork_note(&session).contains("lost"), "{name}: {}", fork_note(&session));
             assert_eq!(
                 blame(&session),
@@ -134,7 +134,7 @@ fn a_broken_bank_that_0_6_downloaded_names_its_liar() {
     assert_eq!(site.send_to_banks(&mut session, BanksCommand::Import(file.to_owned())), []);
     assert_eq!(session.run.entry.name.as_str(), "Lied to");
     assert_eq!(bobs_card(&session), 108);
-    assert!(alarm(&session).unwrap().says.starts_with("Bob’s 10 are gone."));
+    assert!(alarm(&session).unwrap().headline.starts_with("Bob’s 10 are gone."));
     assert!(blame(&session).starts_with("S1 was told to lie"), "{}", blame(&session));
     check_way_out(&site, session);
 }

@@ -4,7 +4,7 @@ use super::*;
 use raftbank_engine::scenario::library::LIBRARY;
 
 fn standing(controller: &mut Controller) -> String {
-    controller.narration().marking.clone().unwrap().standing
+    controller.page().marking.unwrap().standing
 }
 
 #[test]

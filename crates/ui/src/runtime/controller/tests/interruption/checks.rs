@@ -1,6 +1,7 @@
 //! The promises that the page keeps, whatever the visitor does.
 
-use super::super::tab::{Tab, View};
+use super::super::sight::View;
+use super::super::tab::Tab;
 use crate::features::invariants;
 use crate::features::run_kind::RunKind;
 use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};

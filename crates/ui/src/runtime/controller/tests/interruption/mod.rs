@@ -91,7 +91,7 @@ fn next_reaches_the_ending_whatever_is_pressed_in_between() {
         let mut visitor = Visitor::new(Tab::open(signed(3 + 2 * (seed % 2) as u8), seed as u64));
         let mut others = INTERRUPTIONS.iter().cycle().skip(seed).step_by(3 + seed);
         for round in 0..40 {
-            if visitor.tab.controller.ending().is_some() {
+            if visitor.tab.ending().is_some() {
                 break;
             }
             // A panel, a lesson or Compare has to be left first.
@@ -107,11 +107,7 @@ fn next_reaches_the_ending_whatever_is_pressed_in_between() {
             }
             visitor.make(Move::Settle);
         }
-        assert_eq!(
-            visitor.tab.controller.ending().map(|ending| ending.rows.len()),
-            Some(6),
-            "{seed}"
-        );
+        assert_eq!(visitor.tab.ending().map(|ending| ending.rows.len()), Some(6), "{seed}");
         assert_eq!(visitor.leave(), [""; 0], "{seed}");
     }
 }

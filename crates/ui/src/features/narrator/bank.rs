@@ -1,0 +1,146 @@
+//! Describes the state of the bank, which is the narration if nothing else applies.
+
+use super::NarrationInput;
+use crate::features::lesson::narration as lesson;
+use crate::features::run_kind::RunKind;
+use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
+use crate::features::sidebar::actions::way_out;
+use crate::features::sidebar::banner::{self};
+use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::sidebar::{
+    ButtonStyle, Footer, FooterButton, Headline, Suggestion, Title, Tone, violation,
+};
+use crate::model::command::Command;
+use crate::model::queries::lies::{is_accused, liars};
+use crate::platform::address::Display;
+use crate::widgets::Icon;
+use raftbank_why::Question;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct BankState {
+    pub title: Title,
+    pub headline: String,
+    pub why: Why,
+    /// The report of what the bank has recovered.
+    pub news: Option<String>,
+    /// An imported run's warning or caption, after the bold words that lead it in.
+    pub remark: Option<(&'static str, Rc<str>)>,
+    /// An action that is shown as a link.
+    pub way_out: Option<Suggestion>,
+    pub footer: Footer,
+}
+
+/// The answer to the headline's "Why?".
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Why {
+    pub is_open: bool,
+    pub reason: String,
+    /// The question whose answer has the trace behind the reason.
+    pub question: Question,
+    /// The sentences that name the extensions of Raft behind it, while it is open.
+    pub extensions: Vec<String>,
+    /// The button that starts a bank without those extensions.
+    pub without_extensions: Option<FooterButton>,
+}
+
+impl BankState {
+    pub(super) fn of(input: &NarrationInput, recovery: Option<&str>, undo: Option<Footer>) -> Self {
+        let world = input.simulation.world();
+        let headline = Headline::of(world);
+        // A bank stays broken when its alarm is closed.
+        let rebuild = || violation::way_out(input.simulation).filter(|_| input.kind.is_own());
+        let mut state = Self {
+            title: Title::new(Tone::Live, ""),
+            headline: if input.looks_back { headline.at(world.now()) } else { headline.now() },
+            why: Why::of(input, &headline),
+            // The report of the recovery goes away with the run's first action.
+            news: recovery.filter(|_| world.actions().is_empty()).map(str::to_owned),
+            remark: None,
+            way_out: way_out(world, &headline).or_else(rebuild),
+            footer: if input.looks_back {
+                Footer::new("What you do here begins a new branch.", vec![])
+            } else {
+                banner::footer(&input.banners).unwrap_or_default()
+            },
+        };
+        state.link_to_alarm(input);
+        match input.kind {
+            _ if input.looks_back => {}
+            // A sandbox has a title and a way back of its own.
+            RunKind::Own | RunKind::Sandbox(_) => {}
+            RunKind::Imported(run) | RunKind::Compare(run, _) => state.introduce(run, input),
+            RunKind::Lesson(_) => {
+                state.introduce(&ImportedRun::new(Origin::Lesson, input.kind.name()), input)
+            }
+        }
+
+        // Undo takes the footer's place, except in a lesson and in an embedded page.
+        let may_undo = input.kind.lesson().is_none() && input.display != Display::Embed;
+        Self { footer: undo.filter(|_| may_undo).unwrap_or(state.footer), ..state }
+    }
+
+    /// Offers the alarm that is not shown any more, if the run has one.
+    fn link_to_alarm(&mut self, input: &NarrationInput) {
+        let simulation = input.simulation;
+        let has_proof =
+            liars(simulation).into_iter().any(|liar| is_accused(simulation.world(), liar));
+        let name = if has_proof { "Show the proved lie" } else { "Show the violated invariant" };
+        let has_alarm =
+            input.kind.lesson().is_none() && (has_proof || violation::first(simulation).is_some());
+        match self.way_out {
+            _ if !has_alarm => {}
+            None => {
+                self.way_out = Some(Suggestion::new(Icon::Warning, name, "", Command::ShowAlarm))
+            }
+            Some(_) => self.footer.ways.push(FooterButton::new(
+                name,
+                ButtonStyle::Link,
+                Command::ShowAlarm,
+            )),
+        }
+    }
+
+    /// Names an imported run, and offers to leave it or to keep it.
+    fn introduce(&mut self, run: &ImportedRun, input: &NarrationInput) {
+        let origin = run.title();
+        let text = run.name.as_ref().map_or(origin.to_owned(), |name| format!("{origin}: {name}"));
+        self.title = Title { tone: Tone::Name, text, exit: input.exit() };
+        let warning = run.warning.clone().map(|warning| ("Careful.", warning));
+        self.remark = warning.or(run.caption.clone().map(|caption| ("", caption)));
+
+        let button =
+            |name: &str, command| vec![FooterButton::new(name, ButtonStyle::Button, command)];
+        self.footer = if input.display == Display::Embed {
+            Footer::default()
+        } else if input.kind.lesson().is_some() {
+            lesson::return_footer()
+        } else if run.origin == Origin::Lab {
+            Footer::new("", button("Back to the Log lab", Command::Lab(None)))
+        } else if input.can_save {
+            Footer::new("Your own bank is unchanged.", button("Keep this one", Command::Adopt))
+        } else {
+            Footer::new("Your own bank is unchanged. This tab can’t save this run.", vec![])
+        };
+    }
+}
+
+impl Why {
+    fn of(input: &NarrationInput, headline: &Headline) -> Self {
+        let (world, question) = (input.simulation.world(), headline.question());
+        let answer = input
+            .is_explaining
+            .then(|| raftbank_why::answer(world, input.simulation.trace(), &question));
+        let start = answer.as_ref().and_then(|answer| papers_raft(world, &answer.reasons));
+        let reasons = answer.into_iter().flat_map(|answer| answer.reasons);
+        let named = reasons.filter(|reason| reason.is_about_extension());
+        Self {
+            is_open: input.is_explaining,
+            reason: headline.reason(world),
+            question,
+            extensions: named.map(|reason| reason.text).collect(),
+            without_extensions: start
+                .map(|start| FooterButton::new(TRY_PAPERS_RAFT, ButtonStyle::Link, start)),
+        }
+    }
+}

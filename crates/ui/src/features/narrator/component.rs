@@ -1,0 +1,132 @@
+//! The Yew component that renders a [`Narration`].
+
+use super::{Narration, Why};
+use crate::features::lesson::component as lesson;
+use crate::features::sidebar::component::{
+    self, explanation, footer_button, led_in, proof, rule_switch, suggestions,
+};
+use crate::features::sidebar::{Marking, Suggestion};
+use crate::model::command::Command;
+use crate::platform::browser;
+use crate::widgets::press::press;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The number of letters that fit a line of the headline.
+const LINE_LETTERS: usize = 25;
+
+const SIDEBAR: &str = "aside.sidebar";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub narration: Rc<Narration>,
+    #[prop_or_default]
+    pub marking: Option<Marking>,
+    /// The tracker, which goes below the text.
+    #[prop_or_default]
+    pub children: Html,
+    pub send: Callback<Command>,
+}
+
+/// A narration. Every kind has its footer in the same place, so that a button there keeps the focus.
+#[component]
+pub(crate) fn NarrationView(Props { narration, marking, children, send }: &Props) -> Html {
+    // In a low window, what follows an answer is below the options, out of view. The next step
+    // begins at the top again.
+    let is_explained = narration.step().is_some_and(|step| step.explanation.is_some());
+    let is_reminder = marking.as_ref().is_some_and(|marking| marking.is_reminder);
+    use_effect_with((is_explained, is_reminder), |&(is_explained, is_reminder)| {
+        if is_explained || is_reminder {
+            browser::scroll_to_end(SIDEBAR);
+        }
+        move || {
+            if is_explained {
+                browser::scroll_to_start(SIDEBAR);
+            }
+        }
+    });
+    let (title, headline, footer) = narration.frame();
+    html! {
+        <>
+            { component::title(title, send) }
+            if let Narration::Bank(bank) = &**narration {
+                { headline_with_why(headline, &bank.why, bank.news.as_deref(), send) }
+            } else {
+                { component::headline(headline) }
+            }
+            { body(narration, marking.as_ref(), send) }
+            { children.clone() }
+            { component::footer(footer, send) }
+        </>
+    }
+}
+
+fn body(narration: &Narration, marking: Option<&Marking>, send: &Callback<Command>) -> Html {
+    match narration {
+        Narration::Notice(notice) => html! {
+            <>{ explanation(notice.explanation.as_deref()) }{ suggestions(&notice.suggestions, send) }</>
+        },
+        Narration::Receipt(receipt) => html! {
+            <>{ proof(&receipt.signed) }{ led_in(receipt.lead_in, false, &receipt.explanation) }</>
+        },
+        Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => html! {
+            <>
+                { rule_switch(alarm.rule.as_ref(), send) }
+                { proof(&alarm.signed) }
+                { explanation(alarm.explanation.as_deref()) }
+                { suggestions(&alarm.suggestions, send) }
+            </>
+        },
+        Narration::Lesson(page) => lesson::body(page, marking, send),
+        Narration::Bank(bank) => html! {
+            <>
+                if let Some((lead_in, text)) = &bank.remark { { led_in(lead_in, false, text) } }
+                { way_out(bank.way_out.as_ref(), send) }
+            </>
+        },
+    }
+}
+
+pub(crate) fn way_out(suggestion: Option<&Suggestion>, send: &Callback<Command>) -> Html {
+    html! {
+        if let Some(Suggestion { name, command: Some(command), .. }) = suggestion {
+            <p class="way-out"><button type="button" key={name.clone()} class="why" onclick={press(send, command.clone())}>{ name }</button></p>
+        }
+    }
+}
+
+/// Renders the sentence about the cluster, with the answer to its "Why?" or else the news below it.
+pub(crate) fn headline_with_why(
+    text: &str,
+    why: &Why,
+    news: Option<&str>,
+    send: &Callback<Command>,
+) -> Html {
+    let (first, second) = text.split_at(text.find(". ").map_or(0, |end| end + 2));
+    html! {
+        <>
+            <h1 class="headline steady">
+                <span>{ first }</span>
+                // A short second sentence gets the second line to itself.
+                <span class={classes!((second.chars().count() <= LINE_LETTERS).then_some("whole"))}>
+                    { second }{ " " }
+                    <button type="button" class="why" aria-expanded={why.is_open.to_string()} onclick={press(send, Command::Explain(!why.is_open))}>{ "Why?" }</button>
+                </span>
+            </h1>
+            if why.is_open {
+                <p class="reason" role="status">
+                    { &why.reason }{ " " }
+                    <button type="button" class="why" onclick={press(send, Command::Why(Some(why.question.clone())))}>{ "Show the trace" }</button>
+                </p>
+                if !why.extensions.is_empty() {
+                    <p class="reason">
+                        { why.extensions.join(" ") }{ " " }
+                        <>{ for why.without_extensions.iter().map(|button| footer_button(button, send)) }</>
+                    </p>
+                }
+            } else if let Some(news) = news {
+                <p class="reason">{ news }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,239 @@
+//! Chooses the [`Narration`]: what the page says about the run while nothing is selected.
+//!
+//! The sidebar shows it unless something covers it. The projector, Share and a printout take its
+//! headline in any case.
+
+mod bank;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod component;
+mod narration;
+
+pub(crate) use bank::{BankState, Why};
+pub(crate) use narration::Narration;
+
+use crate::features::lesson::narration as lesson;
+use crate::features::lesson::page::{LessonPage, Means};
+use crate::features::run_kind::RunKind;
+use crate::features::sidebar::banner::{self, Banner};
+use crate::features::sidebar::receipt::Receipt;
+use crate::features::sidebar::{
+    ButtonStyle, Footer, FooterButton, Headline, Notice, Title, Tone, lie, rules, violation,
+};
+use crate::model::command::Command;
+use crate::model::queries::breaches::Breaches;
+use crate::model::queries::lies::is_accused;
+use crate::platform::address::Display;
+use raftbank_bank::base::Set;
+use raftbank_sim::check::Accountability;
+use raftbank_sim::sim::Simulation;
+use raftbank_sim::trace::EventId;
+
+/// Time for which Undo is offered, in milliseconds.
+const UNDO_MS: f64 = 12_000.0;
+
+/// The state of the page that the narration depends on.
+pub(crate) struct NarrationInput<'a> {
+    pub simulation: &'a Simulation,
+    pub kind: &'a RunKind,
+    pub display: Display,
+    /// Whether the simulation shows a moment in the past.
+    pub looks_back: bool,
+    pub is_playing: bool,
+    /// The real time, in milliseconds.
+    pub at_ms: f64,
+    pub banners: Vec<Banner>,
+    /// A progress message, while something is loading.
+    pub loading: Option<String>,
+    /// A description of the last operation, if it can be undone.
+    pub undoable: Option<String>,
+    /// Whether this tab could keep an imported run.
+    pub can_save: bool,
+    /// The lies and edits that the bank had seen before this run began.
+    pub earlier_breaches: &'a Breaches,
+    /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
+    pub is_explaining: bool,
+}
+
+impl NarrationInput<'_> {
+    /// Returns the command that leaves the run. An embedded page has no bank to return to.
+    fn exit(&self) -> Option<Command> {
+        (self.display != Display::Embed).then_some(Command::Return)
+    }
+}
+
+/// Chooses the narration, and remembers what the visitor has seen.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Narrator {
+    /// The report of what the bank has recovered. It is shown until the user acts.
+    pub recovery: Option<String>,
+    /// The violations and proved lies that the visitor has dismissed.
+    dismissed: Set<EventId>,
+    /// The last event before the visitor's newest action. Alarms up to it have given way.
+    aside_up_to: Option<EventId>,
+    /// The current step of the signature check for a proved lie.
+    pub checked: Option<usize>,
+    /// The result of checking a receipt, while it is shown.
+    pub receipt: Option<Receipt>,
+    /// The notice about a bank that `localStorage` had lost, until it is dismissed.
+    pub rescue: Option<Notice>,
+    pub undo_offer: Option<UndoOffer>,
+}
+
+/// The offer to undo an operation. It runs out, and any later action withdraws it.
+#[derive(Clone, Debug)]
+pub(crate) struct UndoOffer {
+    text: String,
+    action_count: usize,
+    until_ms: f64,
+}
+
+impl Narrator {
+    /// Dismisses the alarm for the violation or proved lie at this event.
+    pub(crate) fn dismiss(&mut self, event: EventId) {
+        self.dismissed.insert(event);
+        self.checked = None;
+    }
+
+    /// Lets a receipt, and the alarms up to this event, give way to a new action.
+    pub(crate) fn put_aside(&mut self, last_event: EventId) {
+        self.aside_up_to = Some(last_event);
+        self.checked = None;
+        self.receipt = None;
+    }
+
+    pub(crate) fn bring_back(&mut self) {
+        self.aside_up_to = None;
+        self.dismissed = Set::default();
+    }
+
+    /// Returns the first narration that applies. The order of the checks is their precedence.
+    pub(crate) fn narration(&self, input: &NarrationInput) -> Narration {
+        if let Some(text) = &input.loading {
+            return Narration::Notice(loading(text));
+        }
+        if let Some(receipt) = &self.receipt {
+            return Narration::Receipt(receipt.clone());
+        }
+        self.alarm(input)
+            .or_else(|| banner::refused(&input.banners).map(Narration::Notice))
+            .or_else(|| lesson_page(input).map(Narration::Lesson))
+            .or_else(|| self.banner(input).or_else(|| cover(input)).map(Narration::Notice))
+            .unwrap_or_else(|| {
+                Narration::Bank(BankState::of(
+                    input,
+                    self.recovery.as_deref(),
+                    self.undo_footer(input),
+                ))
+            })
+    }
+
+    /// Returns the most urgent notice about the storage.
+    fn banner(&self, input: &NarrationInput) -> Option<Notice> {
+        // A rescue explains why the visitor's own bank is a new one, so it goes before the banners,
+        // unless another tab has taken that bank over.
+        match banner::urgent(&input.banners) {
+            Some(stopped) if stopped.is_final => Some(stopped),
+            urgent => self.rescue.clone().filter(|_| input.kind.is_own()).or(urgent),
+        }
+    }
+
+    /// Returns the first proved lie or violation that has not been dismissed.
+    fn alarm(&self, input: &NarrationInput) -> Option<Narration> {
+        let (simulation, world) = (input.simulation, input.simulation.world());
+        let accountability = simulation.checkers().accountability();
+        let all_honest =
+            accountability.is_none_or(|accountability| accountability.liars().is_empty());
+        let all_well = all_honest && rules::are_safe(world.config().rules);
+        // A lesson that switches off a safety rule or has lying servers explains the outcome
+        // itself.
+        if input.kind.lesson().is_some() && !all_well {
+            return None;
+        }
+        // A proved lie goes before a violation. While the visitor steps through the check of its
+        // signatures, that step takes the alarm's place.
+        let is_new = |event: EventId| Some(event) > self.aside_up_to;
+        let lies = accountability.into_iter().flat_map(Accountability::convictions);
+        let lies = lies.filter(|(event, found)| {
+            is_new(*event) && !self.dismissed.contains(event) && is_accused(world, found.lie.liar)
+        });
+        if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
+            let checked = self.checked.and_then(|step| lie::checked(world, found, step));
+            let alarm = || Narration::Alarm(lie::alarm(simulation, event, found));
+            return Some(checked.map_or_else(alarm, Narration::SignatureCheck));
+        }
+        let later = simulation.checkers().violations().filter(|found| is_new(found.event));
+        let first = violation::first(simulation).filter(|found| is_new(found.event));
+        let broken = first.or_else(|| later.min_by_key(|found| found.event));
+        let found = broken.filter(|found| !self.dismissed.contains(&found.event))?;
+        Some(Narration::Alarm(if input.kind.is_own() {
+            violation::in_own_bank(simulation, found, input.earlier_breaches)
+        } else {
+            violation::alarm(simulation, found, &Breaches::default())
+        }))
+    }
+
+    /// Returns the next value of `undo_offer`. An offer begins when the bank's state is first shown.
+    pub(crate) fn next_undo_offer(&self, input: &NarrationInput) -> Option<UndoOffer> {
+        let is_new =
+            |text: &String| self.undo_offer.as_ref().is_none_or(|offer| offer.text != *text);
+        match &input.undoable {
+            Some(text) if is_new(text) && matches!(self.narration(input), Narration::Bank(_)) => {
+                let action_count = input.simulation.world().actions().len();
+                Some(UndoOffer {
+                    text: text.clone(),
+                    action_count,
+                    until_ms: input.at_ms + UNDO_MS,
+                })
+            }
+            _ => self.undo_offer.clone(),
+        }
+    }
+
+    fn undo_footer(&self, input: &NarrationInput) -> Option<Footer> {
+        let offer = self.undo_offer.as_ref()?;
+        let stands = input.undoable.as_ref() == Some(&offer.text)
+            && offer.action_count == input.simulation.world().actions().len()
+            && input.at_ms < offer.until_ms;
+        let undo = FooterButton::new("Undo", ButtonStyle::Main, Command::Undo);
+        stands.then(|| Footer::new(&offer.text, vec![undo]))
+    }
+}
+
+fn loading(text: &str) -> Notice {
+    let cancel = FooterButton::new("Cancel", ButtonStyle::Button, Command::Abandon);
+    Notice {
+        title: Title::new(Tone::Plain, "One moment"),
+        headline: text.to_owned(),
+        footer: Footer::new("", vec![cancel]),
+        ..Notice::default()
+    }
+}
+
+fn lesson_page(input: &NarrationInput) -> Option<LessonPage> {
+    let player = input.kind.lesson()?;
+    let narrate =
+        if input.display == Display::Lecture { lesson::caption } else { lesson::narration };
+    let mut page = narrate(player, input.simulation)?;
+    page.title_mut().exit = input.exit();
+
+    // An attempt needs time to pass, so a move while the clock is paused leads to Play.
+    if let LessonPage::Challenge(challenge) = &mut page
+        && let Some(attempt) = player.progress()
+    {
+        let has_acted = attempt.has_acted() && !attempt.is_on_other_branch;
+        challenge.asks_for_play =
+            has_acted && challenge.means == Means::Diagram && !input.is_playing;
+    }
+    Some(page)
+}
+
+/// Returns an imported run's cover until anything happens in it, unless that would hide a warning.
+fn cover(input: &NarrationInput) -> Option<Notice> {
+    let (run, world) = (input.kind.description()?, input.simulation.world());
+    if run.cover_until != Some(world.turn()) || run.warning.is_some() || input.looks_back {
+        return None;
+    }
+    let title = Title { exit: input.exit(), ..Title::new(Tone::Name, run.title()) };
+    let [name, caption] = [&run.name, &run.caption].map(|text| text.as_deref().unwrap_or_default());
+    Some(Notice::cover(title, name, caption, &Headline::of(world).now()))
+}

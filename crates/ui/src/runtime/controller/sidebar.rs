@@ -1,0 +1,144 @@
+//! Decides what the sidebar shows.
+
+use super::{Controller, PageModel};
+use crate::features::attacks::{Ending, Extent};
+use crate::features::banks::BankList;
+use crate::features::branches::Comparison;
+use crate::features::compare::CompareView;
+use crate::features::inspector::Inspector;
+use crate::features::narrator::Narration;
+use crate::features::search;
+use crate::features::settings::SettingsView;
+use crate::features::sidebar::Tone;
+use crate::features::tamper::TamperPanel;
+use crate::model::hand_in::HandInForm;
+use crate::model::selection::{Panel, Selection};
+use std::rc::Rc;
+
+/// The contents of the sidebar.
+#[derive(Clone, Debug)]
+pub(crate) enum Sidebar {
+    Panel(OpenPanel),
+    /// The differences between two branches that are side by side.
+    Branches(Rc<Comparison>),
+    Tamper(Rc<TamperPanel>),
+    Inspector {
+        inspector: Rc<Inspector>,
+        has_tracker: bool,
+    },
+    /// A message that is selected in a lesson or an alarm. Its fields do not fit into a card.
+    Message(Rc<Inspector>),
+    Compare(Rc<CompareView>),
+    /// *Find a failure*.
+    Search(Rc<search::View>),
+    /// All results of *Next*'s sequence.
+    Ending(Rc<Ending>),
+    /// The page's [`Narration`].
+    Narration,
+}
+
+/// A [`Panel`] with its contents.
+#[derive(Clone, Debug)]
+pub(crate) enum OpenPanel {
+    Banks(Rc<BankList>),
+    Settings(Rc<SettingsView>),
+    HandIn(Rc<HandInForm>),
+    Share,
+    Menu,
+    Keys,
+    Help,
+    About,
+    Glossary,
+}
+
+impl Controller {
+    /// Sets a page's sidebar, and as much of *Your attacks* as fits below it.
+    pub(crate) fn fill_sidebar(&self, page: &mut PageModel) {
+        page.sidebar = self.sidebar(page);
+        let extent = match (&page.sidebar, &*page.narration) {
+            (Sidebar::Narration, Narration::Bank(_)) => Some(Extent::List),
+            (Sidebar::Narration, Narration::Alarm(_)) => Some(Extent::CountOnly),
+            (Sidebar::Tamper(_) | Sidebar::Inspector { .. }, _) if page.sandbox.is_some() => {
+                Some(Extent::CountOnly)
+            }
+            (Sidebar::Inspector { .. }, _) => {
+                self.screen.has_attacked_selection.then_some(Extent::NewestRow)
+            }
+            _ => None,
+        };
+        page.attacks = extent.and_then(|extent| self.attacks_panel(extent));
+    }
+
+    /// Returns the first contents that apply. The order of the checks is their precedence.
+    fn sidebar(&self, page: &PageModel) -> Sidebar {
+        let (state, narration) = (&self.screen.state, &*page.narration);
+        if let Some(panel) = self.panel_contents()
+            && (page.comparison.is_none() || matches!(panel, OpenPanel::Banks(_)))
+        {
+            return Sidebar::Panel(panel);
+        }
+        if let Some(comparison) = &page.comparison {
+            return Sidebar::Branches(comparison.clone());
+        }
+
+        // Next comes what the visitor has selected, unless the narration matters more.
+        match page.details.inspector.clone() {
+            Some(inspector) if !narration.outranks_inspector() => {
+                let is_request = matches!(state.look.selection, Some(Selection::Request(_)));
+                return Sidebar::Inspector {
+                    inspector,
+                    has_tracker: is_request && state.why.is_none(),
+                };
+            }
+            Some(inspector) if inspector.needs_sidebar() => return Sidebar::Message(inspector),
+            None if narration.frame().0.tone != Tone::Alarm
+                && let Some(panel) = self.tamper_panel() =>
+            {
+                return Sidebar::Tamper(Rc::new(panel));
+            }
+            _ => {}
+        }
+
+        // Compare and the search describe the run in their own words.
+        let has_message =
+            !self.session.run.sticky_banners.is_empty() || self.loading_progress().is_some();
+        if let Some(view) = page.compare.as_ref().filter(|view| !view.is_in_lesson && !has_message)
+        {
+            return Sidebar::Compare(view.clone());
+        }
+        if let Some(view) = self.search_view() {
+            return Sidebar::Search(view);
+        }
+        match (narration, self.ending()) {
+            (Narration::Bank(_), Some(ending)) => Sidebar::Ending(Rc::new(ending)),
+            _ => Sidebar::Narration,
+        }
+    }
+
+    fn panel_contents(&self) -> Option<OpenPanel> {
+        Some(match self.screen.state.look.panel? {
+            Panel::Banks => OpenPanel::Banks(Rc::new(self.bank_list())),
+            Panel::ThisRun | Panel::Members | Panel::Network | Panel::Timing | Panel::Rules => {
+                OpenPanel::Settings(Rc::new(self.settings_view()?))
+            }
+            Panel::HandIn => OpenPanel::HandIn(self.screen.state.hand_in.clone()?),
+            Panel::Share => OpenPanel::Share,
+            Panel::Keys => OpenPanel::Keys,
+            Panel::Help => OpenPanel::Help,
+            Panel::About => OpenPanel::About,
+            Panel::Glossary => OpenPanel::Glossary,
+            Panel::Menu if self.is_phone() => OpenPanel::Menu,
+            // Elsewhere the menu lies over the page. Learn fills it.
+            Panel::Menu | Panel::Learn => return None,
+        })
+    }
+
+    fn bank_list(&self) -> BankList {
+        let branches = self.branches();
+        let shows_own =
+            self.session.run.kind.is_own() && branches.viewed().id() == branches.live().id();
+        let list =
+            BankList::of(self.session.listing(), shows_own, self.platform.unix_seconds() * 1000);
+        if self.platform.is_storage_persistent() { list } else { list.warning_of_eviction() }
+    }
+}

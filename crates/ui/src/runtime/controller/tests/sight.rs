@@ -1,0 +1,138 @@
+//! Reads the text and the buttons of a page. It decides nothing about what is shown.
+
+use crate::features::compare::steps::STEPS;
+use crate::features::lesson::page::LessonPage;
+use crate::features::narrator::Narration;
+use crate::features::sidebar::{AnswerState, FooterButton, Suggestion};
+use crate::model::command::{Command, CompareCommand, LessonCommand, SearchCommand, Travel};
+use crate::model::tamper::TamperCommand;
+use crate::runtime::controller::{Controller, PageModel, Sidebar};
+
+/// A button in the sidebar, or one of the three main actions.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Button {
+    pub label: String,
+    /// `None` while it is disabled.
+    pub command: Option<Command>,
+}
+
+/// The visible part of the page.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct View {
+    /// The debug form of the view models in the sidebar, which holds all their text.
+    pub sidebar: String,
+    pub buttons: Vec<Button>,
+    pub actions: Vec<Button>,
+    pub has_tracker: bool,
+    /// The state of the diagram, the timeline and the top bar.
+    surroundings: String,
+}
+
+impl View {
+    pub(super) fn of(controller: &Controller) -> Self {
+        let page = controller.page();
+        let surroundings = (
+            controller.simulation().world().turn(),
+            page.playback.playing,
+            &page.status,
+            page.state.look.selection,
+            page.compare.as_ref().map(|view| view.options),
+            page.comparison.is_some(),
+            controller.session.listing().open,
+        );
+        let mut view = Self { surroundings: format!("{surroundings:?}"), ..Self::default() };
+        for slot in page.actions.iter().flat_map(|actions| &actions.slots) {
+            view.actions.push(Button { label: slot.name.clone(), command: slot.command.clone() });
+        }
+        view.show(&(&page.notice, page.sandbox_line(), &page.sidebar, &page.attacks));
+        if page.sandbox_line().is_some() {
+            view.offer("Back to your bank", Command::Return);
+        }
+        view.read_sidebar(&page);
+        if let Some(next) = page.attacks.as_ref().and_then(|panel| panel.next.as_ref()) {
+            view.offer(&format!("Next {}", next.label), next.command.clone());
+        }
+        view
+    }
+
+    pub(super) fn button(&self, words: &str) -> Option<&Button> {
+        self.actions.iter().chain(&self.buttons).find(|button| button.label.starts_with(words))
+    }
+
+    fn read_sidebar(&mut self, page: &PageModel) {
+        match &page.sidebar {
+            Sidebar::Panel(_) => self.offer("Close", Command::Show(None)),
+            Sidebar::Branches(_) => self.offer("Close", Command::Travel(Travel::Compare(None))),
+            Sidebar::Tamper(panel) => {
+                for (label, command) in &panel.buttons {
+                    self.offer(label, command.clone().map(Command::Tamper));
+                }
+                self.offer("Close", Command::Tamper(TamperCommand::Close));
+            }
+            Sidebar::Inspector { .. } | Sidebar::Message(_) => {
+                self.offer("Close", Command::Select(None))
+            }
+            Sidebar::Compare(view) => {
+                let next =
+                    view.options.step.map(|step| step + 1).filter(|next| *next < STEPS.len());
+                self.offer("Go on", next.map(|next| Command::Compare(CompareCommand::Step(next))));
+                // The top bar has this one.
+                self.offer("Leave", Command::Return);
+            }
+            Sidebar::Search(view) => {
+                self.offer_all(&view.foot.ways);
+                self.offer("Close", Command::Search(SearchCommand::Close));
+            }
+            Sidebar::Ending(_) => self.offer("Keep playing", Command::Select(None)),
+            Sidebar::Narration => self.read_narration(page),
+        }
+    }
+
+    fn read_narration(&mut self, page: &PageModel) {
+        self.show(&(&page.narration, &page.marking));
+        self.has_tracker = page.narration.has_tracker();
+        let (title, _, footer) = page.narration.frame();
+        self.offer_all(&footer.ways);
+        self.offer_all(page.marking.iter().flat_map(|marking| &marking.skip));
+        let suggestions: &[Suggestion] = match &*page.narration {
+            Narration::Notice(notice) => &notice.suggestions,
+            Narration::Receipt(_) => &[],
+            Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => &alarm.suggestions,
+            Narration::Bank(bank) => bank.way_out.as_slice(),
+            Narration::Lesson(LessonPage::Summary(summary)) => &summary.suggestions,
+            Narration::Lesson(LessonPage::Challenge(challenge)) => {
+                self.offer_all(&challenge.prompt);
+                &challenge.suggestions
+            }
+            Narration::Lesson(LessonPage::Step(step)) => {
+                self.offer_all(&step.tour.prompt);
+                for (position, option) in
+                    step.question.iter().flat_map(|(_, options)| options).enumerate()
+                {
+                    let answer = Command::Story(LessonCommand::Answer(position));
+                    let is_open = option.state == AnswerState::Open;
+                    self.offer(&format!("Answer {position}"), is_open.then_some(answer));
+                }
+                &[]
+            }
+        };
+        for suggestion in suggestions {
+            self.offer(&suggestion.name, suggestion.command.clone());
+        }
+        if let Some(exit) = title.exit.clone() {
+            self.offer(if exit == Command::Return { "Leave" } else { "Close" }, exit);
+        }
+    }
+
+    fn show(&mut self, view_model: &dyn std::fmt::Debug) {
+        self.sidebar += &format!("{view_model:?}\n").replace("\\u{a0}", " ");
+    }
+
+    fn offer(&mut self, label: &str, command: impl Into<Option<Command>>) {
+        self.buttons.push(Button { label: label.to_owned(), command: command.into() });
+    }
+
+    fn offer_all<'a>(&mut self, buttons: impl IntoIterator<Item = &'a FooterButton>) {
+        buttons.into_iter().for_each(|button| self.offer(&button.name, button.command.clone()));
+    }
+}
