@@ -114,8 +114,9 @@ impl Narrator {
         if let Some(receipt) = &self.receipt {
             return Narration::Receipt(receipt.clone());
         }
-        self.alarm(input)
-            .or_else(|| banner::refused(&input.banners).map(Narration::Notice))
+        banner::refused(&input.banners)
+            .map(Narration::Notice)
+            .or_else(|| self.alarm(input))
             .or_else(|| lesson_page(input).map(Narration::Lesson))
             .or_else(|| self.banner(input).or_else(|| cover(input)).map(Narration::Notice))
             .unwrap_or_else(|| {

@@ -57,6 +57,7 @@ impl Controller {
     pub(super) fn clear_sidebar(&mut self) {
         let keys = self.screen.state.look.panel.filter(|panel| *panel == Panel::Keys);
         self.select(None);
+        self.cancel_search();
         self.screen.state.look.panel = keys;
         self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
     }

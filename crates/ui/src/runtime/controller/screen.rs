@@ -9,6 +9,7 @@ use crate::features::lesson::step_view::StepView;
 use crate::features::narrator::Narrator;
 use crate::features::settings::draft::Draft;
 use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::receipt;
 use crate::features::tracker::Follower;
 use crate::model::command::Command;
 use crate::model::render_schedule::RenderSchedule;
@@ -146,6 +147,17 @@ impl Controller {
         self.screen.narrator.receipt = None;
         self.screen.state.look.workspace &= !self.is_phone();
         self.select(None);
+    }
+
+    /// Closes whatever would hide a search or the differences between two branches.
+    pub(super) fn uncover_run(&mut self) {
+        self.uncover_banners();
+        self.session.run.sticky_banners.retain(|banner| !banner.is_refusal());
+    }
+
+    pub(crate) fn check_receipt(&mut self, text: &str) {
+        self.uncover_banners();
+        self.screen.narrator.receipt = Some(receipt::report(self.simulation().world(), text));
     }
 
     pub(super) fn dismiss_banner(&mut self, index: usize) {

@@ -11,7 +11,6 @@ use crate::model::command::{SearchTab, Travel};
 use crate::model::holds::Owner;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
-use crate::platform::screen_size::ScreenSize;
 use crate::runtime::session::Undo;
 use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::Moment;
@@ -81,8 +80,7 @@ impl Controller {
             self.set_display(Display::Page);
         }
         self.travel(Travel::Compare(None));
-        self.select(None);
-        self.screen.state.look.workspace &= self.screen.state.form != ScreenSize::Narrow;
+        self.uncover_run();
     }
 
     /// Shows the user's own run, or an unmodified result, paused at its end.
@@ -113,7 +111,7 @@ impl Controller {
         self.screen.announcement = announcement;
     }
 
-    /// Cancels a search that has no result yet, because another run is shown.
+    /// Cancels a search that has no result yet, because the visitor has turned to something else.
     pub(super) fn cancel_search(&mut self) {
         self.search.take_if(|active| active.search.failure.is_none());
     }

@@ -9,7 +9,7 @@ use crate::features::inspector::Inspector;
 use crate::features::narrator::Narration;
 use crate::features::search;
 use crate::features::settings::SettingsView;
-use crate::features::sidebar::Tone;
+use crate::features::sidebar::banner::Banner;
 use crate::features::tamper::TamperPanel;
 use crate::model::hand_in::HandInForm;
 use crate::model::selection::{Panel, Selection};
@@ -58,9 +58,9 @@ impl Controller {
         let extent = match (&page.sidebar, &*page.narration) {
             (Sidebar::Narration, Narration::Bank(_)) => Some(Extent::List),
             (Sidebar::Narration, Narration::Alarm(_)) => Some(Extent::CountOnly),
-            (Sidebar::Tamper(_) | Sidebar::Inspector { .. }, _) if page.sandbox.is_some() => {
-                Some(Extent::CountOnly)
-            }
+            // The check has a Next of its own.
+            (Sidebar::Narration, Narration::SignatureCheck(_)) => None,
+            _ if page.sandbox_line().is_some() => Some(Extent::CountOnly),
             (Sidebar::Inspector { .. }, _) => {
                 self.screen.has_attacked_selection.then_some(Extent::NewestRow)
             }
@@ -72,13 +72,8 @@ impl Controller {
     /// Returns the first contents that apply. The order of the checks is their precedence.
     fn sidebar(&self, page: &PageModel) -> Sidebar {
         let (state, narration) = (&self.screen.state, &*page.narration);
-        if let Some(panel) = self.panel_contents()
-            && (page.comparison.is_none() || matches!(panel, OpenPanel::Banks(_)))
-        {
+        if let Some(panel) = self.panel_contents() {
             return Sidebar::Panel(panel);
-        }
-        if let Some(comparison) = &page.comparison {
-            return Sidebar::Branches(comparison.clone());
         }
 
         // Next comes what the visitor has selected, unless the narration matters more.
@@ -91,7 +86,7 @@ impl Controller {
                 };
             }
             Some(inspector) if inspector.needs_sidebar() => return Sidebar::Message(inspector),
-            None if narration.frame().0.tone != Tone::Alarm
+            None if !matches!(narration, Narration::Alarm(_) | Narration::SignatureCheck(_))
                 && let Some(panel) = self.tamper_panel() =>
             {
                 return Sidebar::Tamper(Rc::new(panel));
@@ -99,11 +94,18 @@ impl Controller {
             _ => {}
         }
 
-        // Compare and the search describe the run in their own words.
-        let has_message =
-            !self.session.run.sticky_banners.is_empty() || self.loading_progress().is_some();
-        if let Some(view) = page.compare.as_ref().filter(|view| !view.is_in_lesson && !has_message)
+        // The rest only describes the run, so it waits for the reply to a file or a link.
+        let is_refused = self.session.run.sticky_banners.iter().any(Banner::is_refusal);
+        if is_refused
+            || self.loading_progress().is_some()
+            || matches!(narration, Narration::Receipt(_))
         {
+            return Sidebar::Narration;
+        }
+        if let Some(comparison) = &page.comparison {
+            return Sidebar::Branches(comparison.clone());
+        }
+        if let Some(view) = page.compare.as_ref().filter(|view| !view.is_in_lesson) {
             return Sidebar::Compare(view.clone());
         }
         if let Some(view) = self.search_view() {

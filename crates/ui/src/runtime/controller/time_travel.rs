@@ -44,6 +44,9 @@ impl Controller {
             },
             Travel::Now => self.back_to_now(),
             Travel::Compare(id) => {
+                if id.is_some() {
+                    self.uncover_run();
+                }
                 let compared = self.session.run.branches.compare(id);
                 self.show_error(compared);
                 self.sync_compared();

@@ -9,7 +9,6 @@ use super::open_run::{open_compared, open_run, report_open_error};
 use super::{Driver, Runtime, course};
 use crate::features::compare::OptionsError;
 use crate::features::sidebar::imported_run::Origin;
-use crate::features::sidebar::receipt;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::platform::{address, browser, compression};
 use crate::runtime::controller::Start;
@@ -146,10 +145,7 @@ impl Driver {
             }
             // A payment's receipt, a server's chain or its disk is only checked, and the sidebar
             // shows the result.
-            Kind::Excerpt | Kind::Disk => {
-                self.controller.screen.narrator.receipt =
-                    Some(receipt::report(self.controller.simulation().world(), text));
-            }
+            Kind::Excerpt | Kind::Disk => self.controller.check_receipt(text),
             Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
             _ => {
                 self.controller.uncover_banners();

@@ -7,7 +7,7 @@ use crate::model::command::Command;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::platform::work::WorkStore;
-use crate::runtime::controller::{Controller, Platform, Sequel, Start};
+use crate::runtime::controller::{BrowserRequest, Controller, Platform, Sequel, Start};
 use crate::runtime::session::tests::browser::Site;
 use raftbank_bank::base::{Span, Time};
 use raftbank_engine::scenario::{library, parse_action};
@@ -58,6 +58,17 @@ impl Controller {
             Sequel::Refresh | Sequel::RefreshTimeViews => self.refresh(),
             Sequel::Commands(commands) => {
                 commands.into_iter().for_each(|command| self.send(command));
+            }
+            // The search has a worker that never answers.
+            Sequel::ForBrowser(BrowserRequest::StartSearch) => {
+                let search = self.prepare_search();
+                self.begin_search(search, Some(Box::new(())));
+                self.refresh();
+            }
+            // The tests import only receipts.
+            Sequel::ForBrowser(BrowserRequest::Import(text)) => {
+                self.check_receipt(&text);
+                self.refresh();
             }
             Sequel::ForBrowser(command) => panic!("{command:?} needs a browser"),
         }

@@ -35,7 +35,8 @@ impl View {
             controller.simulation().world().turn(),
             page.playback.playing,
             &page.status,
-            page.state.look.selection,
+            page.card().map(|card| &card.name),
+            page.state.tampering.is_some(),
             page.compare.as_ref().map(|view| view.options),
             page.comparison.is_some(),
             controller.session.listing().open,
@@ -68,6 +69,7 @@ impl View {
                     self.offer(label, command.clone().map(Command::Tamper));
                 }
                 self.offer("Close", Command::Tamper(TamperCommand::Close));
+                self.offer_all(page.narration.step().iter().flat_map(|step| &step.footer.ways));
             }
             Sidebar::Inspector { .. } | Sidebar::Message(_) => {
                 self.offer("Close", Command::Select(None))

@@ -5,7 +5,7 @@ use super::super::tab::Tab;
 use super::visitor::Move::{self, *};
 use crate::features::settings::form::Field;
 use crate::model::command::{
-    BanksCommand, Command, CompareCommand, LessonCommand, SettingsCommand, Travel,
+    BanksCommand, Command, CompareCommand, LessonCommand, SearchCommand, SettingsCommand, Travel,
 };
 use crate::model::hand_in::HandInCommand;
 use crate::model::queries::actions::remedy;
@@ -13,6 +13,7 @@ use crate::model::queries::leader_id;
 use crate::model::selection::Panel;
 use crate::model::tamper::{TamperCommand, Tampering};
 use crate::platform::address::Display;
+use crate::runtime::controller::Sidebar;
 use raftbank_bank::base::{Index, ServerId, Time};
 use raftbank_engine::scenario::Homework;
 use raftbank_engine::scenario::library::TOUR;
@@ -54,6 +55,13 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("a longer delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "5000")), Do("type a delay", |tab| edit(tab, Field::DelayMin, "1000")), APPLY]),
     flow("a shorter delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "20")), APPLY]),
     flow("switching banks", PAID, &[START_AGAIN, PAY, Settle, Do("open the other bank", other_bank)]),
+    flow("the signatures", &[Follow(6)], &[Press("Check the signatures")]),
+    flow("two branches", &[Settle, PAY, Settle, Do("seek", seek), PAY], &[Do("compare the branches", side_by_side), Press("Close")]),
+    flow("the double spend", &[], &[COMPARE, Press("Go on")]),
+    flow("comparing the own bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),
+    flow("a new version in Compare", &[COMPARE], &[NewVersion, Press("Go on")]),
+    flow("a search", PAID, &[SEARCH, Press("Close")]),
+    flow("a receipt", PAID, &[RECEIPT, Press("Close")]),
 ];
 
 pub(super) const INTERRUPTIONS: &[Move] = &[
@@ -74,7 +82,10 @@ pub(super) const INTERRUPTIONS: &[Move] = &[
     Press("Back"),
     SETTINGS,
     QUESTION,
-    Do("open Compare", |_| Some(Command::Compare(CompareCommand::Open))),
+    COMPARE,
+    BANKS,
+    RECEIPT,
+    SEARCH,
     START_AGAIN,
     Reload,
 ];
@@ -87,9 +98,28 @@ const START_AGAIN: Move = Do("start again", |_| Some(Command::Reset { seed: 3 })
 const OPEN_TOUR: Move = Do("open the tour", |_| Some(Command::Lesson(TOUR)));
 const TAMPER: Move = Do("press a block", press_block);
 
+const COMPARE: Move = Do("open Compare", |tab| {
+    // While Compare is open, its button leads back.
+    let is_open = tab.controller.session.run.kind.compare_options().is_some();
+    Some(if is_open { Command::Return } else { Command::Compare(CompareCommand::Open) })
+});
+
+const BANKS: Move = Do("open Your banks", |tab| {
+    (tab.controller.screen.state.look.panel != Some(Panel::Banks))
+        .then_some(Command::Show(Some(Panel::Banks)))
+});
+
+const RECEIPT: Move = Do("drop a receipt", |tab| {
+    tab.controller.screen.narrator.receipt.is_none().then(|| Command::Import("{}".to_owned()))
+});
+
+const SEARCH: Move = Do("find a failure", |tab| {
+    tab.controller.search.is_none().then_some(Command::Search(SearchCommand::Start))
+});
+
 const ONWARD: Move = Do("go on in the lesson", |tab| {
-    tab.controller.followed_lesson()?.shown_step()?;
-    unless_covered(tab, Command::Story(LessonCommand::Next))
+    let next = Some(Command::Story(LessonCommand::Next));
+    tab.view().buttons.into_iter().find(|button| button.command == next)?.command
 });
 
 const QUESTION: Move = Do("open a lesson", |tab| {
@@ -98,8 +128,8 @@ const QUESTION: Move = Do("open a lesson", |tab| {
 });
 
 const FORGE: Move = Do("type an amount", |tab| {
-    tab.controller.tamper_panel()?;
-    unless_covered(tab, Command::Tamper(TamperCommand::Amount(0, "50".to_owned())))
+    matches!(tab.controller.page().sidebar, Sidebar::Tamper(_))
+        .then(|| Command::Tamper(TamperCommand::Amount(0, "50".to_owned())))
 });
 
 const SETTINGS: Move = Do("open Settings", |tab| {
@@ -124,10 +154,6 @@ fn own_link(tab: &Tab) -> Option<Command> {
     Some(Command::HandIn(HandInCommand::Restore(Homework::new("Ada", lessons).to_json())))
 }
 
-fn unless_covered(tab: &Tab, command: Command) -> Option<Command> {
-    tab.controller.screen.state.look.panel.is_none().then_some(command)
-}
-
 fn edit(tab: &Tab, field: Field, text: &str) -> Option<Command> {
     tab.controller.settings_view()?;
     Some(Command::Settings(SettingsCommand::Edit(field, text.to_owned())))
@@ -141,6 +167,10 @@ fn from_menu(tab: &Tab, words: &str) -> Option<Command> {
 fn seek(tab: &Tab) -> Option<Command> {
     let halfway = Time(tab.world().now().0 / 2);
     (tab.world().steps() > 0).then_some(Command::Travel(Travel::To(halfway)))
+}
+
+fn side_by_side(tab: &Tab) -> Option<Command> {
+    Some(Command::Travel(Travel::Compare(Some(tab.controller.branches().live().id()))))
 }
 
 fn other_bank(tab: &Tab) -> Option<Command> {

@@ -21,6 +21,8 @@ pub(super) enum Move {
     Wait(u32),
     Settle,
     Reload,
+    /// Lets the page learn that there is a newer version of it.
+    NewVersion,
 }
 
 impl fmt::Display for Move {
@@ -32,6 +34,7 @@ impl fmt::Display for Move {
             Self::Again => f.write_str("press again"),
             Self::Wait(_) | Self::Settle => f.write_str("wait"),
             Self::Reload => f.write_str("reload"),
+            Self::NewVersion => f.write_str("a new version"),
         }
     }
 }
@@ -109,6 +112,7 @@ impl Visitor {
             Move::Wait(ticks) => self.tab.wait(ticks),
             Move::Settle => self.tab.settle(),
             Move::Reload => self.tab.reload(),
+            Move::NewVersion => self.tab.send(Command::OfferNewVersion),
         }
         Some(())
     }
