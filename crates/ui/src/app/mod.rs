@@ -72,9 +72,9 @@ pub fn App() -> Html {
     let palette = use_palette(send.clone());
     let find = on((runtime.clone(), palette.clone()), |(runtime, palette), ()| {
         if let Some(runtime) = runtime.borrow().as_ref()
-            && let Some(world) = runtime.world()
+            && let Some(search) = runtime.with(|driver| driver.controller.palette())
         {
-            palette.open(world);
+            palette.show(search);
         }
     });
 

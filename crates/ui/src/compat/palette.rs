@@ -6,4 +6,10 @@ pub use crate::features::palette::{Entry, Found, Group, Search, rank};
 #[cfg(target_arch = "wasm32")]
 pub mod component {
     pub use crate::features::palette::component::{Palette, use_palette};
+
+    impl Palette {
+        pub fn open(&self, world: raftbank_sim::sim::World) {
+            self.show(super::Search::new(world));
+        }
+    }
 }

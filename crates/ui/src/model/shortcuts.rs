@@ -91,7 +91,7 @@ pub const GROUPS: [Group; 4] = [
             row(
                 &["c"],
                 Shortcut::Power,
-                "Crash the leader, or crash or restart the selected server",
+                "Crash the leader, or crash or bring back the selected server",
             ),
             row(&["x"], Shortcut::Cut, "Partition the network"),
             row(&["h"], Shortcut::Heal, "Heal the network"),

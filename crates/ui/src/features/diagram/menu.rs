@@ -1,15 +1,11 @@
 //! The menu that opens beside a pressed server: crash or restart it, move it to another group of a
 //! partition, or inspect it.
 
-use super::PageContext;
 use super::geometry::{Point, Rect};
-use super::regroup::{Destination, move_server};
 use crate::model::command::Command;
-use crate::model::queries::actions::remedy;
+use crate::model::queries::server_actions::{ServerAction, Verb};
 use crate::model::selection::Selection;
 use raftbank_bank::base::ServerId;
-use raftbank_sim::sim::{Action, ActionKind, World};
-use raftbank_text::list;
 
 /// The distance that a menu keeps from its server, in pixels.
 const SERVER_GAP: f64 = 12.0;
@@ -31,6 +27,8 @@ pub(crate) struct MenuEntry {
     pub section: Section,
     /// False if the entry has ceased to apply since the menu was opened.
     pub is_enabled: bool,
+    /// `None` for *Inspect*.
+    verb: Option<Verb>,
 }
 
 /// A part of the menu. A line separates it from the next.
@@ -42,49 +40,34 @@ pub(crate) enum Section {
 }
 
 impl ServerMenu {
-    /// Builds the menu from the actions that the world accepts, and that a challenge `allows`.
-    pub(crate) fn of(
-        world: &World,
-        server: ServerId,
-        page: PageContext,
-        allows: &dyn Fn(&[Action]) -> bool,
-    ) -> Self {
-        let mut menu = Self { server, entries: Vec::new() };
-
-        // An entry takes the first of its alternatives that is possible, and is left out if none is.
-        let is_possible = |actions: &Vec<Action>| {
-            actions.first().is_some_and(|first| world.check(first).is_ok()) && allows(actions)
+    /// Builds the menu from those of a server's actions that have a section in it.
+    pub(crate) fn of(server: ServerId, mut actions: Vec<ServerAction>) -> Self {
+        actions.sort_by_key(|action| !action.is_remedy);
+        let entry = |action: ServerAction| {
+            let (section, label) = match action.verb {
+                _ if !action.is_allowed => return None,
+                Verb::CutOff | Verb::Join(_) => (Section::Network, action.verb.label()),
+                _ if action.is_remedy || action.verb == Verb::Crash => {
+                    (Section::Power, format!("{} {server}", action.verb.label()))
+                }
+                _ => return None,
+            };
+            Some(MenuEntry {
+                label,
+                command: action.command(),
+                section,
+                is_enabled: true,
+                verb: Some(action.verb),
+            })
         };
-        let mut offer = |section: Section, label: String, alternatives: Vec<Vec<Action>>| {
-            if let Some(actions) = alternatives.into_iter().find(is_possible) {
-                menu.push(section, label, command_for(actions));
-            }
+        let inspect = MenuEntry {
+            label: "Inspect".to_owned(),
+            command: Command::Select(Some(Selection::Server(server))),
+            section: Section::Inspect,
+            is_enabled: true,
+            verb: None,
         };
-        if let Some(remedy) = remedy(world, server) {
-            offer(Section::Power, format!("{} {server}", remedy.verb), vec![vec![remedy.action]]);
-        }
-        offer(Section::Power, format!("Crash {server}"), vec![vec![Action::Crash { server }]]);
-
-        // The moves are those of a drag.
-        let mut view = world.view();
-        page.leave_out_hidden(&mut view);
-        let groups = view.groups();
-        let move_to = |destination| move_server(world, groups.clone(), server, destination);
-        let partition = move_to(Destination::Alone);
-        if !partition.is_empty() {
-            let isolate = vec![Action::Isolate { server }];
-            offer(Section::Network, "Cut off".to_owned(), vec![partition, isolate]);
-        }
-        for (position, group) in groups.iter().enumerate() {
-            let join = move_to(Destination::To(position));
-            let heal = restores_everything(world, &join).then(|| vec![Action::Heal]);
-            let alternatives = heal.into_iter().chain([join]).collect();
-            offer(Section::Network, format!("Join {}", list(group)), alternatives);
-        }
-
-        let inspect = Command::Select(Some(Selection::Server(server)));
-        menu.push(Section::Inspect, "Inspect".to_owned(), inspect);
-        menu
+        Self { server, entries: actions.into_iter().filter_map(entry).chain([inspect]).collect() }
     }
 
     /// Whether the menu offers more than the inspector.
@@ -96,14 +79,10 @@ impl ServerMenu {
     /// that nothing else slips under the pointer.
     pub(crate) fn updated(&self, current: &Self) -> Self {
         let update = |entry: &MenuEntry| {
-            let same = current.entries.iter().find(|other| other.label == entry.label);
+            let same = current.entries.iter().find(|other| other.verb == entry.verb);
             same.cloned().unwrap_or_else(|| MenuEntry { is_enabled: false, ..entry.clone() })
         };
         Self { server: self.server, entries: self.entries.iter().map(update).collect() }
-    }
-
-    fn push(&mut self, section: Section, label: String, command: Command) {
-        self.entries.push(MenuEntry { label, command, section, is_enabled: true });
     }
 }
 
@@ -122,20 +101,4 @@ pub(crate) fn corner(menu: Rect, shape: Rect, disk: Rect, window: Rect) -> Point
     let beside = Rect { x, y, ..menu };
     let place = beside.moved_into(&window.grown(-WINDOW_GAP, -WINDOW_GAP));
     Point::new(place.x, place.y)
-}
-
-/// Whether the actions of a move end the partition, and leave no link that is cut, slow or lossy.
-fn restores_everything(world: &World, actions: &[Action]) -> bool {
-    !world.channel().has_own_links()
-        && actions.split_last().is_some_and(|(last, mends)| {
-            matches!(last.kind(), ActionKind::Unite)
-                && mends.len() == world.channel().cuts().count()
-        })
-}
-
-fn command_for(mut actions: Vec<Action>) -> Command {
-    match actions.len() {
-        1 => Command::Act(actions.remove(0)),
-        _ => Command::All(actions.into_iter().map(Command::Act).collect()),
-    }
 }

@@ -51,6 +51,7 @@ mod tests;
 pub(crate) mod text_width;
 mod view_model;
 
+pub(crate) use crate::model::queries::regroup::Destination;
 pub use crate::model::selection::Emphasis;
 pub(crate) use crate::widgets::geometry;
 pub(crate) use client_links::{ClientLink, ClientSide};
@@ -58,7 +59,6 @@ pub use layout::{Layout, LayoutInput};
 pub(crate) use link_buttons::LinkButton;
 pub use motion::Motion;
 pub use placement::Placement;
-pub(crate) use regroup::Destination;
 pub use sizes::Sizes;
 
 use crate::features::clients::Line;

@@ -215,7 +215,7 @@ impl ClusterDiagram {
 
 impl PageContext {
     /// Removes the servers that are not drawn from a view.
-    pub(super) fn leave_out_hidden(self, view: &mut ClusterView) {
+    pub(crate) fn leave_out_hidden(self, view: &mut ClusterView) {
         if self.hides_spares
             && let Some(members) = view.members().cloned()
         {

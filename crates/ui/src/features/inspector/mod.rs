@@ -314,10 +314,6 @@ impl ActionButton {
         Self { name: name.into(), ..self }
     }
 
-    fn with_key(self, key: &'static str) -> Self {
-        Self { key: Some(key), ..self }
-    }
-
     fn best(self) -> Self {
         Self { is_best: true, ..self }
     }

@@ -5,7 +5,6 @@ use crate::model::command::Command;
 use crate::platform::browser;
 use crate::widgets::Icon;
 use crate::widgets::press::{on, value_of};
-use raftbank_sim::sim::World;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlElement;
@@ -46,9 +45,9 @@ impl Palette {
         self.open.borrow().is_some()
     }
 
-    pub fn open(&self, world: World) {
+    pub(crate) fn show(&self, search: Search) {
         let opener = browser::blur();
-        self.open.replace(Some(Open { search: Search::new(world), opener }));
+        self.open.replace(Some(Open { search, opener }));
         // The field is still there if the palette was closed just now. The next key replaces its text.
         browser::select_field(&format!("#{FIELD}"));
         self.redraw.force_update();

@@ -15,9 +15,11 @@ mod view_model;
 mod views;
 
 use crate::model::command::Command;
+use crate::model::queries::server_actions::{ServerAction, unrestricted};
 use crate::model::selection::Panel;
 use crate::text::word_search::{SearchTerms, Word};
 use crate::widgets::Icon;
+use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::World;
 use view_model::entries;
 
@@ -26,6 +28,7 @@ pub struct Search {
     /// The world as it was when the palette opened, so that the list does not change under the
     /// user.
     world: World,
+    server_actions: Vec<ServerAction>,
     pub typed: String,
     pub found: Vec<Found>,
     pub chosen: usize,
@@ -33,13 +36,22 @@ pub struct Search {
 
 impl Search {
     pub fn new(world: World) -> Self {
-        let found = search(&entries(&world, ""), "");
-        Self { world, typed: String::new(), found, chosen: 0 }
+        Self::offering(world.clone(), &|server| unrestricted(&world, server))
+    }
+
+    /// Starts a search with the actions that the page has for each server.
+    pub(crate) fn offering(
+        world: World,
+        actions_of: &dyn Fn(ServerId) -> Vec<ServerAction>,
+    ) -> Self {
+        let server_actions: Vec<_> = world.nodes().flat_map(|(id, _)| actions_of(id)).collect();
+        let found = search(&entries(&world, &server_actions, ""), "");
+        Self { world, server_actions, typed: String::new(), found, chosen: 0 }
     }
 
     /// Replaces the query, and highlights the best match.
     pub fn set_text(&mut self, typed: String) {
-        self.found = search(&entries(&self.world, &typed), &typed);
+        self.found = search(&entries(&self.world, &self.server_actions, &typed), &typed);
         self.chosen = best_match(&self.found, &typed);
         self.typed = typed;
     }

@@ -20,6 +20,10 @@ fn world() -> World {
     bank().shown().world().clone()
 }
 
+fn entries(world: &World, typed: &str) -> Vec<Entry> {
+    super::entries(world, &Search::new(world.clone()).server_actions, typed)
+}
+
 fn names(typed: &str) -> Vec<String> {
     let found = search(&entries(&world(), typed), typed);
     found.into_iter().map(|found| found.entry.name).collect()

@@ -2,7 +2,7 @@
 
 use super::{Entry, Group, controls, typed, views};
 use crate::model::command::{Command, SearchCommand};
-use crate::model::queries::isolation::is_cut_off;
+use crate::model::queries::server_actions::{ServerAction, Verb};
 use crate::model::queries::{actions, client_ids, glossary, leader_id};
 use crate::model::selection::{Panel, Selection};
 use crate::model::workspace::Query;
@@ -17,7 +17,7 @@ use raftbank_sim::sim::{Action, LoadRate, World};
 const LOAD: u32 = 20;
 
 /// Lists everything that a query can find. Among equally good matches, an earlier entry wins.
-pub(crate) fn entries(world: &World, typed: &str) -> Vec<Entry> {
+pub(crate) fn entries(world: &World, offered: &[ServerAction], typed: &str) -> Vec<Entry> {
     let typed = typed.trim();
     let mut entries = Vec::new();
 
@@ -27,9 +27,7 @@ pub(crate) fn entries(world: &World, typed: &str) -> Vec<Entry> {
     let is_new = |common: &Entry| entries.iter().all(|typed| typed.command != common.command);
     let common: Vec<Entry> = common(world).into_iter().filter(is_new).collect();
     entries.extend(common);
-    for (id, node) in world.nodes() {
-        entries.extend(of_server(world, id, node.server().is_some()));
-    }
+    entries.extend(world.nodes().flat_map(|(id, _)| of_server(world, id, offered)));
     entries.extend(links(world, typed));
     entries.extend(controls::tamper(world));
     entries.extend(controls::playback());
@@ -125,36 +123,28 @@ fn common(world: &World) -> Vec<Entry> {
     all
 }
 
-/// Lists the entries for one server: selecting it, and the actions that suit its state.
-fn of_server(world: &World, server: ServerId, is_up: bool) -> Vec<Entry> {
-    let leader = leader_id(world);
-    let is_leader = leader == Some(server);
+/// Lists the entries for one server: selecting it, and the most common of its actions.
+fn of_server(world: &World, server: ServerId, offered: &[ServerAction]) -> Vec<Entry> {
+    let is_leader = leader_id(world) == Some(server);
     let title = if is_leader { format!("{server}, the leader") } else { server.to_string() };
     let select = Command::Select(Some(Selection::Server(server)));
     let mut all = vec![entry(Group::Show, Icon::Show, &title, "its chain and its disk", select)];
-
-    // A server that is down can only be restarted.
-    let mut add = |icon, name: String, about, action| all.push(act(icon, &name, about, action));
-    if !is_up {
-        let restart = Action::Restart { server };
-        add(Icon::Restart, format!("Restart {server}"), "from what its disk holds", restart);
-        return all;
-    }
-    let (crash, isolate) = (Action::Crash { server }, Action::Isolate { server });
-    add(Icon::Crash, format!("Crash {title}"), "it keeps what is on its disk", crash);
-    let is_cut_off = is_cut_off(world, server);
-    if !is_cut_off {
-        add(Icon::Cut, format!("Cut off {title}"), "from the other servers", isolate);
-    }
-    if !is_leader && leader.is_some() {
-        let action = Action::TransferLeadership { to: server };
-        let name = format!("Transfer leadership to {server}");
-        all.push(Entry { also: "let", ..act(Icon::Lead, &name, "the leader hands over", action) });
-    }
-    if is_cut_off {
-        let name = format!("Rejoin {title}");
-        let about = "it talks to the others again";
-        all.push(entry(Group::Do, Icon::Heal, &name, about, Command::Rejoin(server)));
+    for action in offered.iter().filter(|action| action.server == server && action.is_allowed) {
+        let (icon, about) = match action.verb {
+            Verb::Repair => (Icon::Restart, "from the other servers’ copies"),
+            Verb::Restart => (Icon::Restart, "from what its disk holds"),
+            Verb::Resume => (Icon::Restart, "where it stopped"),
+            Verb::Crash => (Icon::Crash, "it keeps what is on its disk"),
+            Verb::CutOff => (Icon::Cut, "from the other servers"),
+            Verb::Rejoin => (Icon::Heal, "it talks to the others again"),
+            Verb::TakeLead => (Icon::Lead, "the leader hands over"),
+            _ => continue,
+        };
+        let (name, also) = match action.verb {
+            Verb::TakeLead => (format!("Transfer leadership to {server}"), "let"),
+            _ => (format!("{} {title}", action.verb.label()), ""),
+        };
+        all.push(Entry { also, ..entry(Group::Do, icon, &name, about, action.command()) });
     }
     all
 }

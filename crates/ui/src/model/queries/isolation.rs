@@ -1,15 +1,8 @@
-//! Isolating a server, and reconnecting it.
-//!
-//! [`ClusterView::is_cut_off`](raftbank_view::ClusterView::is_cut_off) decides which of the two a
-//! button, a shortcut or the palette offers.
+//! Reconnects a server that is cut off.
 
 use raftbank_bank::base::{Endpoint, ServerId, Set};
 use raftbank_bank::channel::Groups;
 use raftbank_sim::sim::{Action, ActionKind, World};
-
-pub(crate) fn is_cut_off(world: &World, id: ServerId) -> bool {
-    world.view().is_cut_off(id)
-}
 
 /// Returns the actions that reconnect a server. Other isolated servers stay isolated, unless there
 /// is no other server to join.
@@ -120,13 +113,13 @@ mod tests {
             let mut simulation = fresh(servers);
             faults.split(", ").for_each(|fault| act(&mut simulation, fault));
             for id in rejoining.iter().filter_map(|number| ServerId::new(*number)) {
-                assert!(is_cut_off(simulation.world(), id), "{faults}: {id}");
+                assert!(simulation.world().view().is_cut_off(id), "{faults}: {id}");
                 for action in rejoin(simulation.world(), id) {
                     simulation.act(action).expect("it is possible");
                 }
             }
             let world = simulation.world();
-            let cut_off = ServerId::first(servers).filter(|id| is_cut_off(world, *id));
+            let cut_off = ServerId::first(servers).filter(|id| world.view().is_cut_off(*id));
             assert_eq!(cut_off.map(ServerId::number).collect::<Vec<_>>(), expected, "{faults}");
             if expected.is_empty() {
                 assert_eq!(world.channel().cuts().count(), 0, "{faults}: no cut is left over");

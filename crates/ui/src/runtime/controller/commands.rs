@@ -53,7 +53,11 @@ impl Controller {
         // First close whatever would hide the command's result. `Return` needs to know afterwards
         // whether that was the race, the tool that simulates a double-spend attack.
         let was_racing = matches!(self.navigation.tool, Some(Tool::Race(_)));
-        if !keeps_notice(&command) {
+        if is_passive(&command) {
+            return self.route(command, was_racing);
+        }
+        // A gesture in the diagram has taken effect before its command arrives, so any notice is its own.
+        if !matches!(command, Command::Stage(_)) {
             self.screen.notice = None;
             self.homework.is_reminding = false;
         }
@@ -216,17 +220,17 @@ impl Controller {
     }
 }
 
-/// Whether a command leaves the last command's notice on screen. On a phone, showing a notice
-/// resizes the diagram, so a resize must not clear it. A gesture in the diagram (`Stage`) has taken
-/// effect before its command arrives, so any notice is about that gesture.
-fn keeps_notice(command: &Command) -> bool {
+/// Whether a command comes from the browser and not from the visitor, and so closes nothing. On a
+/// phone, showing a notice itself resizes the diagram.
+fn is_passive(command: &Command) -> bool {
     matches!(
         command,
-        Command::Stage(_)
-            | Command::Pane(_)
+        Command::Pane(_)
             | Command::Resized
             | Command::Compare(CompareCommand::Resize(_))
             | Command::Strip(StripCommand::Resize(..))
             | Command::Dock(WorkspaceCommand::Resize(..))
+            | Command::OfferNewVersion
+            | Command::Leave
     )
 }

@@ -4,7 +4,7 @@
 use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::{Command, CompareCommand};
+use crate::model::command::Command;
 use crate::model::selection::Panel;
 use crate::model::tool::LabStart;
 use crate::platform::address::{self, Tool};
@@ -76,13 +76,7 @@ impl Controller {
             | Command::Change(_)
             | Command::OwnRaft
             | Command::Race(_)
-            | Command::Compare(CompareCommand::Resize(_))
             | Command::AddressChanged
-            | Command::OfferNewVersion
-            | Command::Leave
-            | Command::Resized
-            | Command::Pane(_)
-            | Command::Strip(_)
             | Command::Print(_) => true,
             Command::Show(Some(Panel::Share)) => {
                 matches!(self.navigation.tool, Some(Tool::Lab(_) | Tool::Change(_)))

@@ -4,6 +4,7 @@
 use super::Controller;
 use crate::features::sidebar::{Actions, Suggestion};
 use crate::model::command::Command;
+use crate::model::queries::server_actions::{self, Verb};
 use crate::model::selection::{Panel, Selection};
 use raftbank_sim::sim::{Action, ActionKind};
 
@@ -23,7 +24,7 @@ impl Controller {
         let [.., slot] = Actions::of(self.simulation().world(), self.simulation().trace()).slots;
         let is_in_slot = slot.command == Some(Command::Act(action.clone()));
         if self.followed_lesson().is_none() && self.simulation().world().check(&action).is_ok() {
-            self.make_room_for(action.kind());
+            self.make_room_for(&action);
         }
         self.act(action);
         if is_in_slot {
@@ -35,21 +36,32 @@ impl Controller {
 
     /// Closes what would hide an action's result. An inspector of the action's own subject shows
     /// that result, and stays. So does everything for the actions that only it or a panel offers.
-    fn make_room_for(&mut self, action: ActionKind) {
+    fn make_room_for(&mut self, action: &Action) {
         use ActionKind::{Crash, Heal, Isolate, Partition, Restart, Submit};
         let selection = self.screen.state.look.selection;
-        let is_inspected = match action {
+        // *Cut off* and *Rejoin* change the partition, and yet are about one server.
+        let offered = if let Some(Selection::Server(server)) = selection {
+            self.server_actions(server)
+        } else {
+            Vec::new()
+        };
+        let own_move =
+            server_actions::isolation(&offered).filter(|own| own.actions.contains(action));
+        let is_inspected = match action.kind() {
             Crash { server } | Restart { server } | Isolate { server } => {
                 selection == Some(Selection::Server(server))
             }
             Submit { client, .. } => selection == Some(Selection::Client(client)),
-            Partition { .. } | Heal => false,
+            Partition { .. } => own_move.is_some(),
+            Heal => false,
             _ => return,
         };
         self.clear_sidebar();
         if is_inspected {
             self.screen.state.look.selection = selection;
-            self.screen.has_attacked_selection = matches!(action, Crash { .. } | Isolate { .. });
+            self.screen.has_attacked_selection =
+                matches!(action.kind(), Crash { .. } | Isolate { .. })
+                    || own_move.is_some_and(|own| own.verb == Verb::CutOff);
         }
     }
 

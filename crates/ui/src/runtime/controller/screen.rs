@@ -210,6 +210,8 @@ impl Controller {
     }
 
     pub(super) fn measure_window(&mut self) {
+        // The menu was placed for the window's old size.
+        self.screen.server_menu = None;
         self.lay_out_for(self.screen.display);
         self.screen.state.dock.open.room = self.platform.max_open_views();
     }

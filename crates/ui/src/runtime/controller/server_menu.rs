@@ -1,20 +1,31 @@
-//! Opens and closes the menu of a server in the diagram.
+//! Lists a server's actions as the page allows them, and opens and closes its menu.
 
 use super::Controller;
 use crate::features::diagram::menu::ServerMenu;
+use crate::features::palette::Search;
 use crate::model::command::{Command, ServerMenuCommand};
-use crate::model::selection::Selection;
-use crate::model::strip::StripCommand;
-use crate::model::workspace::WorkspaceCommand;
+use crate::model::queries::server_actions::{self, ServerAction};
+use crate::model::selection::{Panel, Selection};
 use raftbank_bank::base::ServerId;
-use raftbank_sim::sim::Action;
 
 impl Controller {
     /// Builds the menu that a press on a server would open now.
     pub(crate) fn server_menu(&self, server: ServerId) -> ServerMenu {
+        let actions =
+            if self.session.is_stale() { Vec::new() } else { self.server_actions(server) };
+        ServerMenu::of(server, actions)
+    }
+
+    pub(super) fn server_actions(&self, server: ServerId) -> Vec<ServerAction> {
         let world = self.simulation().world();
-        let allows = |actions: &[Action]| !self.session.is_stale() && self.allows(actions);
-        ServerMenu::of(world, server, self.page_context(), &allows)
+        let mut view = world.view();
+        self.page_context().leave_out_hidden(&mut view);
+        server_actions::list(world, &view, server, &|actions| self.allows(actions))
+    }
+
+    /// Starts the palette's search, in the moment that is shown.
+    pub(crate) fn palette(&self) -> Search {
+        Search::offering(self.simulation().world().clone(), &|server| self.server_actions(server))
     }
 
     /// Returns the open menu, with the entries that it had when it was opened.
@@ -54,18 +65,19 @@ impl Controller {
         self.screen.server_menu = menu.has_actions().then_some(menu);
     }
 
-    /// Closes the menu, unless the command only reports a size, or is a key that may refer to it.
+    /// Closes the menu before a command, unless that is a key which may refer to it.
     pub(super) fn close_server_menu_for(&mut self, command: &Command) {
-        let stays = matches!(
-            command,
-            Command::Press(..)
-                | Command::Pane(_)
-                | Command::Strip(StripCommand::Resize(..))
-                | Command::Dock(WorkspaceCommand::Resize(..))
-        );
-        if !stays {
-            self.screen.server_menu = None;
+        if matches!(command, Command::Press(..)) {
+            return;
         }
+        // A panel would hide the result of the menu's own command.
+        if self
+            .shown_server_menu()
+            .is_some_and(|menu| menu.entries.iter().any(|entry| entry.command == *command))
+        {
+            self.screen.state.look.panel.take_if(|panel| *panel != Panel::Keys);
+        }
+        self.screen.server_menu = None;
     }
 
     /// Makes a key's command reopen the menu, so that the next key still means the same server.

@@ -4,7 +4,7 @@ use super::Controller;
 use crate::features::narrator::Narration;
 use crate::features::workspace::{Tab, WorkspaceCommand};
 use crate::model::command::{Command, LessonCommand, SearchCommand, ServerMenuCommand, Travel};
-use crate::model::queries::isolation::is_cut_off;
+use crate::model::queries::server_actions::{self, ServerAction};
 use crate::model::queries::{actions, leader_id};
 use crate::model::selection::{Panel, Selection};
 use crate::model::shortcuts::Shortcut;
@@ -39,21 +39,15 @@ impl Controller {
                 let server = server.filter(|id| world.node(*id).is_some())?;
                 Command::Select(Some(Selection::Server(server)))
             }
-            Shortcut::Power => {
-                let server = self.target_server()?;
-                self.keeping_server_menu(Command::Act(match world.server(server) {
-                    Some(_) => Action::Crash { server },
-                    None => Action::Restart { server },
-                }))
+            // Without a marked server, the key stands for *Crash the leader*.
+            Shortcut::Power
+                if self.marked_server().is_none()
+                    && let Some(server) = leader_id(world) =>
+            {
+                Command::Act(Action::Crash { server })
             }
-            Shortcut::Isolate => {
-                let server = self.target_server()?;
-                self.keeping_server_menu(if is_cut_off(world, server) {
-                    Command::Rejoin(server)
-                } else {
-                    Command::Act(Action::Isolate { server })
-                })
-            }
+            Shortcut::Power => self.server_command(server_actions::power)?,
+            Shortcut::Isolate => self.server_command(server_actions::isolation)?,
             Shortcut::Why if self.can_explain() => Command::Explain(true),
             Shortcut::Why => Command::Why(Some(self.question())),
             Shortcut::Workspace => Command::Work(!self.screen.state.look.workspace),
@@ -96,14 +90,19 @@ impl Controller {
         }
     }
 
-    /// Returns the marked server, or else the leader, or else a server that is down.
-    fn target_server(&self) -> Option<ServerId> {
-        if let Some(Selection::Server(server)) = self.marked_selection() {
-            return Some(server);
-        }
+    fn marked_server(&self) -> Option<ServerId> {
+        if let Selection::Server(server) = self.marked_selection()? { Some(server) } else { None }
+    }
+
+    /// Picks an action of the marked server, or else of the leader, or else of a server that is down.
+    fn server_command(
+        &self,
+        pick: fn(&[ServerAction]) -> Option<&ServerAction>,
+    ) -> Option<Command> {
         let world = self.simulation().world();
         let down = || world.nodes().find(|(_, node)| node.server().is_none()).map(|(id, _)| id);
-        leader_id(world).or_else(down)
+        let server = self.marked_server().or(leader_id(world)).or_else(down)?;
+        Some(self.keeping_server_menu(pick(&self.server_actions(server))?.command()))
     }
 
     /// Returns the command for Escape, which closes one thing at a time, the topmost first.

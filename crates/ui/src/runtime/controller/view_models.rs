@@ -68,7 +68,9 @@ impl Controller {
             _ => {}
         }
         let read_key = |key: &str| self.read_key(key);
-        let inspector = Inspector::of(self.simulation(), state, &read_key)?;
+        let inspector = Inspector::offering(self.simulation(), state, &read_key, &|server| {
+            self.server_actions(server)
+        })?;
         Some(Rc::new(inspector.allowed(|actions| self.allows(actions))))
     }
 

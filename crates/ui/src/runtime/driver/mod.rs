@@ -43,7 +43,6 @@ use crate::model::command::Command;
 use crate::platform::address::Display;
 use crate::platform::{browser, crash_journal};
 use gloo_render::{AnimationFrame, request_animation_frame};
-use raftbank_sim::sim::World;
 use raftbank_sim::trace::EventId;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -133,11 +132,6 @@ impl Runtime {
         homework::listen(&runtime);
         open_run::open_initial_run(&runtime);
         runtime
-    }
-
-    /// Returns a copy of the world that is shown.
-    pub(crate) fn world(&self) -> Option<World> {
-        self.with(|driver| driver.controller.simulation().world().clone())
     }
 
     /// Executes a command: at once, or after the operation that is under way.

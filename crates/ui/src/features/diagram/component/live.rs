@@ -2,9 +2,9 @@
 //! or move to their places.
 
 use super::paint::Painter;
+use crate::features::diagram::Destination;
 use crate::features::diagram::controls::Controls;
 use crate::features::diagram::geometry::Point;
-use crate::features::diagram::regroup::Destination;
 use crate::features::diagram::shapes::message_at;
 use crate::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext, Placement};
 use crate::model::command::DiagramCommand;

@@ -1,8 +1,8 @@
 //! Tests that the diagram's captions, blocks, balances and interactions match the simulated world.
 
+use super::super::Destination;
 use super::super::controls::Controls;
 use super::super::motion::{Dial, MarkKind, endpoints};
-use super::super::regroup::Destination;
 use super::super::symbols::{Sign, signs};
 use super::super::{BlockState, Caption, LinkState, Tone};
 use super::*;

@@ -31,7 +31,7 @@ pub(crate) fn of(simulation: &Simulation, id: ClientId) -> Inspector {
     facts.extend(soon.map(|soon| fact("Pending balance", soon.to_string())));
     let check = Action::Submit { client: id, operation: Operation::Balance, via: None };
     let mut buttons = vec![
-        ActionButton::show("Pay", vec![Command::Pay(Some(id))]).with_key("P"),
+        ActionButton { key: Some("P"), ..ActionButton::show("Pay", vec![Command::Pay(Some(id))]) },
         ActionButton::act("Check balance", vec![check]),
     ];
     buttons.retain(|button| is_possible(world, button));

@@ -15,9 +15,11 @@ mod server;
 
 use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};
+use crate::model::queries::server_actions::{ServerAction, unrestricted};
 use crate::model::selection::{Selection, UiState};
 use crate::text::time::format_seconds;
 use crate::text::typeset::typeset;
+use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::{Event, EventId, Trace};
 
@@ -27,12 +29,26 @@ type ReadStorage<'a> = &'a dyn Fn(&str) -> Option<String>;
 impl Inspector {
     /// Builds the inspector for the current question or selection, if there is one.
     pub fn of(simulation: &Simulation, ui_state: &UiState, stored: ReadStorage) -> Option<Self> {
+        Self::offering(simulation, ui_state, stored, &|server| {
+            unrestricted(simulation.world(), server)
+        })
+    }
+
+    /// Like [`Self::of`], with the actions that the page has for a server.
+    pub(crate) fn offering(
+        simulation: &Simulation,
+        ui_state: &UiState,
+        stored: ReadStorage,
+        actions_of: &dyn Fn(ServerId) -> Vec<ServerAction>,
+    ) -> Option<Self> {
         if let Some(question) = &ui_state.why {
             return Some(answer::of(simulation, question).typeset());
         }
         let selection = ui_state.look.selection?;
         let inspector = match selection {
-            Selection::Server(id) => server::of(simulation, id, ui_state.blocks_to, stored),
+            Selection::Server(id) => {
+                server::of(simulation, id, ui_state.blocks_to, stored, &actions_of(id))
+            }
             Selection::Link(one, other) => link::of(simulation.world(), one, other),
             Selection::Message(id) => message::of(simulation, id),
             Selection::Client(id) => client::of(simulation, id),

@@ -2,6 +2,7 @@
 //! made to tell.
 
 use super::{ReadStorage, actions, fact, paper, since};
+use crate::model::queries::server_actions::ServerAction;
 use raftbank_bank::base::{Endpoint, Index, Rule, ServerId};
 use raftbank_bank::disk::Image;
 use raftbank_bank::disk::layout::{Key, ServerKey, server_prefix};
@@ -33,6 +34,7 @@ pub(crate) fn of(
     id: ServerId,
     paged_to: Option<u64>,
     stored: ReadStorage,
+    offered: &[ServerAction],
 ) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
     let inspector = Inspector::only(Subject::Server, id.to_string(), sentence(simulation, id));
@@ -45,7 +47,7 @@ pub(crate) fn of(
     Inspector {
         ask: Some(Question::Server(id)),
         facts,
-        deeds: actions::of_server(world, id),
+        deeds: actions::of_server(offered),
         tricks: tricks(world, id),
         chain: chain(simulation, id, paged_to, None),
         paper: Some(paper::of_server(world, id, node)),

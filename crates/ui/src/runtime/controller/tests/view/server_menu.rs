@@ -3,7 +3,7 @@
 use super::super::browser::{act, open};
 use crate::features::diagram::ClusterDiagram;
 use crate::model::command::{Command, ServerMenuCommand};
-use crate::model::selection::Selection;
+use crate::model::selection::{Panel, Selection};
 use crate::model::shortcuts::Shortcut;
 use crate::runtime::controller::Controller;
 use crate::testing::play;
@@ -133,4 +133,48 @@ fn a_challenge_offers_what_it_allows_or_else_the_inspector() {
         }
     }
     assert!(without_menu > 0);
+}
+
+#[test]
+fn the_menu_the_inspector_the_palette_and_the_keys_do_the_same() {
+    let damage = Action::edit(id("S2"), "block/1", Some("nonsense".to_owned()));
+    for (faults, words, shortcut) in [
+        (vec![], "Crash", Shortcut::Power),
+        (vec![], "Cut off", Shortcut::Isolate),
+        (vec![act("crash S2")], "Restart", Shortcut::Power),
+        (vec![act("crash S2")], "Cut off", Shortcut::Isolate),
+        (vec![act("pause S2")], "Resume", Shortcut::Power),
+        (vec![act("crash S2"), Command::Act(damage), act("restart S2")], "Repair", Shortcut::Power),
+    ] {
+        let controller = &mut five_servers();
+        controller.skip_ms(500);
+        controller.send(Command::All(faults));
+        let selection = Some(Selection::Server(id("S2")));
+        controller.send(Command::Select(selection));
+        let mut entries = controller.server_menu(id("S2")).entries.into_iter();
+        let command = entries.find(|entry| entry.label.starts_with(words)).expect(words).command;
+
+        let buttons = &controller.inspector().unwrap().deeds;
+        let button = buttons.iter().find(|button| button.words.starts_with(words)).expect(words);
+        assert_eq!((&button.does[0], button.key.is_some()), (&command, true), "{words}");
+        let mut palette = controller.palette();
+        palette.set_text("S2".to_owned());
+        assert!(palette.found.iter().any(|found| found.entry.command == command), "{words}");
+        assert_eq!(controller.command_for(shortcut, None).as_ref(), Some(&command));
+
+        controller.send(command);
+        assert_eq!(controller.screen.state.look.selection, selection, "the inspector stays");
+    }
+}
+
+#[test]
+fn an_entry_closes_a_panel_but_a_new_version_does_not_close_the_menu() {
+    let controller = &mut five_servers();
+    controller.send(act("pause S2"));
+    controller.send(Command::Show(Some(Panel::Help)));
+    press(controller, "S2");
+    controller.send(Command::OfferNewVersion);
+    assert_eq!(controller.server_with_menu(), Some(id("S2")));
+    choose(controller, "S2", "Resume S2");
+    assert_eq!(controller.screen.state.look.panel, None);
 }
