@@ -1,5 +1,5 @@
-//! The `ui` paths that release 0.1.1 documented, kept so that code written for it still compiles.
-//! Most are re-exports under their old names. The page uses none of them.
+//! What exists only for earlier releases: the readers of their data in `stored`, and the `ui` paths
+//! that release 0.1.1 documented. Most of those are re-exports under their old names.
 
 pub mod address;
 pub mod branches;
@@ -17,6 +17,7 @@ pub mod settings;
 pub mod share;
 pub mod stage;
 pub mod state;
+pub(crate) mod stored;
 pub mod story;
 pub mod tamper;
 pub mod turn;

@@ -1,11 +1,12 @@
 //! The end of the sequence, which shows all its results together.
 
-use super::{Kind, Outcome, Row, Sequence};
+use super::definition::Role;
+use super::{Outcome, Row, SEQUENCE, Sequence};
 use crate::text::prose::{count_in_words, number};
 use raftbank_text::capitalize;
 
-/// The caveat beside a lie that has done no harm.
-const ABOUT_LIES: &str = "Raft does not prevent lies: with crashes too, money can be lost.";
+const ORDINALS: [&str; 8] =
+    ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"];
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Ending {
@@ -19,16 +20,17 @@ impl Ending {
     pub(crate) fn of(sequence: &Sequence, is_saved: bool) -> Self {
         let mut rows = Vec::new();
         let mut in_sandbox = Vec::new();
-        for kind in Kind::ATTACKS {
+        for &kind in SEQUENCE {
+            let Role::Attack { caveat } = kind.definition().role else { continue };
             let Some(finished) = sequence.get(kind) else { continue };
             let Some(mut row) = finished.row.clone() else { continue };
-            let cure = sequence.get(Kind::RuleOn).and_then(|cure| cure.row.as_ref());
-            let sequel = match kind {
-                Kind::Lie if row.outcome == Outcome::Survived => Some(ABOUT_LIES),
-                Kind::RuleOff => cure.map(|cure| cure.result.as_str()),
-                _ => None,
-            };
-            row.result.extend(sequel.map(|sentence| format!(" {sentence}")));
+            let sequel =
+                SEQUENCE.iter().find(|other| other.definition().role == Role::Sequel(kind));
+            let sequel = sequel
+                .and_then(|sequel| Some(sequence.get(*sequel)?.row.as_ref()?.result.as_str()));
+            let additions =
+                caveat.filter(|_| row.outcome == Outcome::Survived).into_iter().chain(sequel);
+            row.result.extend(additions.map(|sentence| format!(" {sentence}")));
             rows.push(row);
             in_sandbox.push(finished.was_in_sandbox);
         }
@@ -41,7 +43,9 @@ fn headline(rows: &[Row]) -> [String; 2] {
     let lost = rows.iter().filter(|row| has_lost(row)).count();
     let losers = match lost {
         0 => "None".to_owned(),
-        1 if rows.get(5).is_some_and(has_lost) => "Only the sixth".to_owned(),
+        1 if let Some((_, ordinal)) = rows.iter().zip(ORDINALS).find(|(row, _)| has_lost(row)) => {
+            format!("Only the {ordinal}")
+        }
         _ => capitalize(&count_in_words(lost, "other")),
     };
     let survived = count_in_words(rows.len() - lost, "attack");

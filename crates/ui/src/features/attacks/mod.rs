@@ -4,13 +4,14 @@
 //! random faults do not count. The [`Score`] is derived from the moment that is shown, and
 //! therefore follows time travel and branches. A [`Campaign`] holds only what a run cannot know.
 //!
-//! *Next* leads through a [`Sequence`] of attacks, and a [`Plan`] carries out one of them. The
-//! visitor's own bank gets only what Raft tolerates. Everything else happens in a [`Sandbox`], which
-//! is thrown away, so a plan can be dropped at any moment and has nothing to clean up.
+//! *Next* leads through a [`Sequence`] of attacks. Each is defined in `definition`, and a [`Plan`]
+//! carries it out. The visitor's own bank gets only what Raft tolerates. Everything else happens in a
+//! [`Sandbox`], which is thrown away, so a plan can be dropped at any moment and cleans up nothing.
 
 mod attack;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+mod definition;
 mod ending;
 mod lost_reply;
 mod offer;
@@ -23,12 +24,13 @@ mod sequence;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub(crate) use definition::{Kind, SEQUENCE};
 pub(crate) use ending::Ending;
 pub(crate) use offer::Offer;
 pub(crate) use plan::{Plan, Step};
 pub(crate) use sandbox::Sandbox;
 pub(crate) use score::{Outcome, Row, Score};
-pub(crate) use sequence::{Kind, Sequence};
+pub(crate) use sequence::Sequence;
 
 use crate::features::sidebar::announce;
 use raftbank_sim::sim::history::Branches;
@@ -86,9 +88,10 @@ pub(crate) enum Extent {
 impl Campaign {
     /// Continues from the [`note`](Self::note) of the page before, if that is about this bank.
     pub(crate) fn after_reload(note: &str, world: &World) -> Self {
-        let Some(Note { score, before, sequence, .. }) = Note::read(note, world) else {
+        let Some(Note { score, before, progress, .. }) = Note::read(note, world) else {
             return Self::default();
         };
+        let sequence = progress.unwrap_or_default();
         Self { earlier: score, before_reload: Some(before), sequence, ..Self::default() }
     }
 

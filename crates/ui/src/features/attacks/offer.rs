@@ -1,9 +1,8 @@
 //! The words and the command of the button *Next*.
 
 use super::plan::remedies;
-use super::{Kind, Plan, Sandbox, Sequence};
+use super::{Plan, Sandbox, Sequence};
 use crate::model::command::{Command, Travel};
-use crate::model::queries::actions::default_payment;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Simulation};
 use raftbank_text::capitalize;
@@ -46,21 +45,11 @@ impl Offer {
         let Some(kind) = sequence.next(own) else {
             return Self::new("See all results", Command::NextAttack);
         };
-        let payment = default_payment(own.world()).map(|(words, _)| words);
-        let attack = match kind {
-            Kind::Payment => payment.as_deref().unwrap_or_default(),
-            Kind::Crash => "crash the leader",
-            Kind::Partition => "partition the network",
-            Kind::PowerCut => "cut the power",
-            Kind::Forgery => "forge a block",
-            Kind::Lie => "let a server lie",
-            Kind::RuleOff => "switch off a rule",
-            Kind::RuleOn => "repeat that with the rule on",
-        };
+        let attack = (kind.definition().offer)(own.world());
         let is_in_own_bank = Sandbox::needed(kind, own, sequence).is_none();
         let first = if is_in_own_bank { remedies(own.world()) } else { Vec::new() };
         let label = match first[..] {
-            [] => capitalize(attack),
+            [] => capitalize(&attack),
             [Action::Heal] => format!("Heal, then {attack}"),
             [Action::Restart { server }] => format!("Restart {server}, then {attack}"),
             _ => format!("End the faults, then {attack}"),

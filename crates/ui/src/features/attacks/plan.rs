@@ -5,15 +5,13 @@
 //! moves, such as the dark servers, stays for some real time.
 
 use super::Kind;
-use super::result::has_payments;
 use crate::features::sidebar::Headline;
-use crate::model::queries::actions::{can_afford, is_cut, minority_partition, pay, remedy};
+use crate::model::queries::actions::{is_cut, remedy};
 use crate::model::queries::awaited::settled_leader;
-use crate::model::queries::{members, running};
-use crate::model::tamper::{TamperCommand, Tampering};
-use raftbank_bank::base::{Index, ServerId, Span, Time};
-use raftbank_bank::server::Server;
-use raftbank_sim::sim::{Action, ActionKind, Simulation, Trick, World};
+use crate::model::queries::members;
+use crate::model::tamper::TamperCommand;
+use raftbank_bank::base::{ServerId, Span, Time};
+use raftbank_sim::sim::{Action, ActionKind, Simulation, World};
 
 /// The most steps of one plan. A server that keeps stopping would otherwise be restarted for ever.
 const STEPS_MAX: u32 = 10;
@@ -45,7 +43,7 @@ pub(crate) struct Plan {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Stage {
+pub(super) enum Stage {
     /// The bank has to settle, with every member up and connected.
     Preparing,
     /// The power is off for these servers.
@@ -61,23 +59,20 @@ enum Stage {
 
 impl Plan {
     pub(crate) fn new(kind: Kind, world: &World) -> Self {
-        // The sandbox of a lost reply plays its actions by itself.
-        let is_scripted = matches!(kind, Kind::RuleOff | Kind::RuleOn);
+        let is_scripted = kind.definition().strike.is_none();
         let stage = if is_scripted { Stage::Watching } else { Stage::Preparing };
         Self { kind, stage, steps: 0, begun_at: world.now(), stepped_at_ms: 0.0 }
     }
 
     /// Says what is going on, in the words of the button.
     pub(super) fn activity(&self) -> &'static str {
-        match (&self.stage, self.kind) {
-            (Stage::Preparing, _) => "Waiting for the servers…",
-            (Stage::Dark(_), _) => "The power is off…",
-            (Stage::RealBlock(_), _) => "Changing the amount…",
-            (Stage::ForgedBlock, _) => "Writing it to the disk…",
-            (Stage::Lying(_), _) => "It pretends to store a block…",
-            (Stage::Watching, Kind::Lie) => "Asking the liar to lead…",
-            (Stage::Watching, Kind::PowerCut | Kind::Forgery) => "Starting from the disks…",
-            (Stage::Watching, _) => "Following the payment…",
+        match self.stage {
+            Stage::Preparing => "Waiting for the servers…",
+            Stage::Dark(_) => "The power is off…",
+            Stage::RealBlock(_) => "Changing the amount…",
+            Stage::ForgedBlock => "Writing it to the disk…",
+            Stage::Lying(_) => "It pretends to store a block…",
+            Stage::Watching => self.kind.definition().watching,
         }
     }
 
@@ -134,7 +129,9 @@ impl Plan {
         let world = simulation.world();
         let (stage, step) = match &self.stage {
             Stage::Preparing => match remedies(world) {
-                none if none.is_empty() => strike(self.kind, simulation)?,
+                none if none.is_empty() => {
+                    self.kind.definition().strike.and_then(|strike| strike(simulation))?
+                }
                 actions => (Stage::Preparing, Step::Act(actions)),
             },
             Stage::Dark(servers) => {
@@ -152,13 +149,7 @@ impl Plan {
             }
             Stage::Lying(liar) => (Stage::Watching, Step::Act(vec![ask_to_lead(world, *liar)?])),
             Stage::Watching => {
-                let is_over = match self.kind {
-                    Kind::Payment => is_answered(world),
-                    // The server has reacted at once, and the Tamper panel holds the clock.
-                    Kind::Forgery => true,
-                    Kind::Crash | Kind::Partition => has_result && is_answered(world),
-                    Kind::PowerCut | Kind::Lie | Kind::RuleOff | Kind::RuleOn => has_result,
-                };
+                let is_over = (self.kind.definition().is_over)(world, has_result);
                 return is_over.then_some(Step::Finish);
             }
         };
@@ -176,53 +167,6 @@ pub(super) fn remedies(world: &World) -> Vec<Action> {
     heal.into_iter().chain(actions.filter(|action| action.repaired().is_none())).collect()
 }
 
-/// Attacks a bank that has settled, or makes the payment that the attack needs first.
-fn strike(kind: Kind, simulation: &Simulation) -> Option<(Stage, Step)> {
-    let world = simulation.world();
-    let (_, payment) = pay(world)?;
-    if kind == Kind::Payment {
-        return Some((Stage::Watching, Step::Act(vec![payment])));
-    }
-    let leader = settled_leader(world, None).filter(|_| has_all_members(world))?;
-    let voters = leader.raft().membership().voters();
-    let follower = voters.iter().copied().find(|id| *id != leader.id())?;
-
-    // A payment is at stake only if it goes to the leader that is attacked.
-    let mut at_stake = payment.clone();
-    if let Action::Submit { via, .. } = &mut at_stake {
-        *via = Some(leader.id());
-    }
-    let (stage, actions) = match kind {
-        Kind::Crash => (Stage::Watching, vec![Action::Crash { server: leader.id() }, at_stake]),
-        Kind::Partition => (
-            Stage::Watching,
-            vec![Action::Partition { groups: minority_partition(world)? }, at_stake],
-        ),
-        Kind::PowerCut if has_payments(simulation) || !can_pay(world, &payment) => {
-            let servers: Vec<ServerId> = running(world).map(Server::id).collect();
-            let crashes = servers.iter().map(|server| Action::Crash { server: *server }).collect();
-            (Stage::Dark(servers), crashes)
-        }
-        Kind::Forgery if let Some(edit) = block_to_forge(world, follower) => {
-            // Any amount will do, as long as it differs from the original.
-            let amount = if edit.amounts[0] == "50" { "5" } else { "50" };
-            let open = TamperCommand::Begin(follower, edit.height());
-            return Some((Stage::RealBlock(amount), Step::Tamper(vec![open])));
-        }
-        // A lie needs a new block to lie about, so it starts together with a payment.
-        Kind::Lie => {
-            let lie = Action::Lie { server: follower, trick: Some(Trick::ForgetBlocks) };
-            (Stage::Lying(follower), vec![lie, at_stake])
-        }
-        _ => (Stage::Preparing, vec![payment]),
-    };
-    Some((stage, Step::Act(actions)))
-}
-
-fn can_pay(world: &World, payment: &Action) -> bool {
-    matches!(payment, Action::Submit { client, .. } if can_afford(world, *client))
-}
-
 /// Hands the leadership to the liar, once the honest servers have the block that it lacks. It then
 /// votes for its own, shorter chain, which contradicts its acknowledgement.
 fn ask_to_lead(world: &World, liar: ServerId) -> Option<Action> {
@@ -233,19 +177,8 @@ fn ask_to_lead(world: &World, liar: ServerId) -> Option<Action> {
     (is_believed && is_behind && world.check(&transfer).is_ok()).then_some(transfer)
 }
 
-fn has_all_members(world: &World) -> bool {
+pub(super) fn has_all_members(world: &World) -> bool {
     Headline::of(world).absent.is_empty()
-}
-
-fn is_answered(world: &World) -> bool {
-    world.clients().all(|client| client.unanswered() == 0)
-}
-
-/// Finds the newest payment that has a block after it, so that a forgery breaks a link.
-fn block_to_forge(world: &World, server: ServerId) -> Option<Tampering> {
-    let victim = world.server(server)?;
-    let mut newest_first = (victim.base().0 + 1..victim.raft().last_index().0).rev();
-    newest_first.find_map(|index| Tampering::begin(world, server, Index(index)))
 }
 
 /// Returns the virtual time for which a plan waits.

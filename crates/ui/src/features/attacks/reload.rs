@@ -6,6 +6,7 @@
 use super::Sequence;
 use super::result::{recovered, standstill};
 use super::score::{Outcome, Row, Score};
+use crate::compat::stored;
 use crate::features::sidebar::Headline;
 use crate::text::prose::block;
 use raftbank_bank::base::{Identity, Index};
@@ -25,8 +26,8 @@ pub(crate) struct Note {
     bank: Option<Identity>,
     pub score: Score,
     pub before: Before,
-    #[serde(default)]
-    pub sequence: Sequence,
+    /// Releases up to 0.6.0 had other fields for this.
+    pub progress: Option<Sequence>,
 }
 
 /// The last committed block before the power cut, and the balances after it.
@@ -41,17 +42,14 @@ impl Note {
         let committed = simulation.checkers().committed();
         let before = Before { height: committed.height(), balances: amounts(committed.balances()) };
         let bank = simulation.world().config().rules.identity;
-        serde_json::to_string(&Self { bank, score, before, sequence }).unwrap_or_default()
+        serde_json::to_string(&Self { bank, score, before, progress: Some(sequence) })
+            .unwrap_or_default()
     }
 
     /// Returns `None` unless the text is a note about this bank.
     pub(crate) fn read(text: &str, world: &World) -> Option<Self> {
         let mut note: Self = serde_json::from_str(text).ok()?;
-        // Release 0.5.0 kept its progress in the score.
-        let fields: serde_json::Value = serde_json::from_str(text).ok()?;
-        if let Some(tried) = fields["score"]["tried"].as_u64() {
-            note.sequence = Sequence::from_release(tried, &note.score.rows);
-        }
+        note.progress = note.progress.or_else(|| stored::attacks::progress(text));
         (note.bank == world.config().rules.identity).then_some(note)
     }
 }

@@ -6,7 +6,7 @@
 //! shown is left out.
 
 use super::attack::Attack;
-use super::{Kind, Outcome, Row};
+use super::{Kind, Outcome, Row, SEQUENCE};
 use crate::features::sidebar::{Absence, Claim, Headline};
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::Logs;
@@ -45,20 +45,15 @@ pub(super) fn row(
     headline: &Headline,
     is_newest: bool,
 ) -> Row {
-    // The attacks of the sequence each have evidence of their own.
+    // Each kind of fault has evidence of its own.
     let world = branches.shown().world();
     let on_leader = || succession(attack, attack.leader?, branches, headline, is_newest);
-    let (kind, specific) = match attack.action {
-        _ if attack.is_power_cut => (Some(Kind::PowerCut), power_cut(attack, branches, is_newest)),
-        ActionKind::Edit { server, .. } => {
-            (Some(Kind::Forgery), forgery(attack, server, branches, is_newest))
-        }
-        ActionKind::Lie { server, .. } => (Some(Kind::Lie), lie(server, branches)),
-        ActionKind::Crash { .. } => (Some(Kind::Crash), on_leader()),
-        ActionKind::Partition { .. } | ActionKind::Isolate { .. } => {
-            (Some(Kind::Partition), on_leader())
-        }
-        _ => (None, on_leader()),
+    let kind = SEQUENCE.iter().copied().find(|kind| (kind.definition().is_shown_by)(attack));
+    let specific = match attack.action {
+        _ if attack.is_power_cut => power_cut(attack, branches, is_newest),
+        ActionKind::Edit { server, .. } => forgery(attack, server, branches, is_newest),
+        ActionKind::Lie { server, .. } => lie(server, branches),
+        _ => on_leader(),
     };
     let is_known = matches!(specific, Some((Outcome::Survived, _)));
     let is_lie = kind == Some(Kind::Lie);

@@ -1,5 +1,6 @@
 //! Chooses the bank in which an attack of the sequence takes place.
 
+use super::definition::Bank;
 use super::{Kind, Sequence, lost_reply};
 use crate::features::sidebar::rules;
 use crate::model::queries::actions::pay;
@@ -37,25 +38,20 @@ impl Sandbox {
     /// Returns the sandbox that a part of the sequence needs, or `None` if the visitor's `own` bank
     /// can take it without risk.
     pub(crate) fn needed(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<Self> {
-        let source = match (kind, obstacle(kind, own, sequence)) {
-            (Kind::Payment, _) | (Kind::Crash | Kind::Partition | Kind::PowerCut, None) => {
-                return None;
-            }
-            (Kind::RuleOff | Kind::RuleOn, _) => Source::Example,
-            (_, Some(reason)) => Source::Substitute(reason),
-            (Kind::Forgery | Kind::Lie, None) => {
-                Source::Copy { actions: own.world().actions().len() }
-            }
+        let source = match (kind.definition().bank, obstacle(kind, own, sequence)) {
+            (Bank::Own, _) | (Bank::OwnIfSound, None) => return None,
+            (Bank::LosingReply(_), _) => Source::Example,
+            (Bank::OwnIfSound | Bank::Copy { .. }, Some(reason)) => Source::Substitute(reason),
+            (Bank::Copy { .. }, None) => Source::Copy { actions: own.world().actions().len() },
         };
         Some(Self { kind: Some(kind), source })
     }
 
     /// Builds the bank, and returns it with the actions that it plays by itself.
     pub(crate) fn open(self, own: &History) -> (History, Vec<Stamped>) {
-        let history = match (self.source, self.kind) {
+        let history = match (self.source, self.kind.map(|kind| kind.definition().bank)) {
             (Source::Copy { .. }, _) => own.clone(),
-            (_, Some(Kind::RuleOff)) => example(Rules::ALL_ON.without(Rule::ExactlyOnce)),
-            (_, Some(Kind::RuleOn)) => example(Rules::ALL_ON),
+            (_, Some(Bank::LosingReply(rules))) => example(rules),
             _ => example(Rules::ALL_ON.with(Rule::Signatures)),
         };
         let script =
@@ -80,11 +76,11 @@ impl Sandbox {
 
     /// Whether its first fault is the loss of a reply.
     pub(super) fn loses_reply(self) -> bool {
-        matches!(self.kind, Some(Kind::RuleOff | Kind::RuleOn))
+        self.kind.is_some_and(Kind::loses_reply)
     }
 
     pub(super) fn is_for(self, kind: Kind) -> bool {
-        self.kind == Some(kind) || matches!(kind, Kind::RuleOff | Kind::RuleOn)
+        self.kind == Some(kind) || kind.loses_reply()
     }
 
     /// Returns the number of actions that it has taken over from the visitor's bank.
@@ -98,6 +94,7 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
     let world = own.world();
     let has_liar =
         world.nodes().any(|(_, node)| !node.tricks().is_empty()) || !lies::liars(own).is_empty();
+    let needs_signatures = kind.definition().bank == Bank::Copy { needs_signatures: true };
     let obstacles = [
         (members(world).voters().len() < 3, "has fewer than three voters"),
         (pay(world).is_none(), "has only one client"),
@@ -107,7 +104,7 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
         (world.nodes().any(|(id, _)| needs_repair(world, id)), "has a damaged disk"),
         (world.load().is_on(), "has automatic payments"),
         (world.chaos() != Chaos::Off, "has random faults"),
-        (kind == Kind::Lie && world.setup().keys.is_none(), "signs nothing"),
+        (needs_signatures && world.setup().keys.is_none(), "signs nothing"),
         (sequence.has_stalled, "took too long"),
     ];
     obstacles.into_iter().find_map(|(applies, reason)| applies.then_some(reason))

@@ -81,8 +81,7 @@ impl Score {
     }
 
     pub(super) fn add(&mut self, row: Row) {
-        // The repetition with the rule on belongs to the attack that has switched it off.
-        if row.completes != Some(Kind::RuleOn) {
+        if row.completes.is_none_or(Kind::is_counted) {
             self.count(row.outcome);
         }
         self.rows.push(row);

@@ -1,30 +1,12 @@
-//! The order in which *Next* offers the attacks, and the results so far.
+//! The part that *Next* offers, and the results so far.
 
+use super::definition::Role;
 use super::result::has_payments;
-use super::{Outcome, Row};
+use super::{Kind, Outcome, Row, SEQUENCE};
 use crate::model::queries::actions::pay;
 use raftbank_bank::bank::Operation;
 use raftbank_sim::sim::Simulation;
 use serde::{Deserialize, Serialize};
-
-/// A part of the sequence. The names are stored across a reload.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Kind {
-    Payment,
-    Crash,
-    Partition,
-    PowerCut,
-    Forgery,
-    Lie,
-    RuleOff,
-    /// The same fault again, with the rule on.
-    RuleOn,
-}
-
-impl Kind {
-    pub(super) const ATTACKS: [Self; 6] =
-        [Self::Crash, Self::Partition, Self::PowerCut, Self::Forgery, Self::Lie, Self::RuleOff];
-}
 
 /// The parts that are finished. An attack that the visitor has made by hand counts too.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -48,24 +30,9 @@ pub(super) struct Finished {
 }
 
 impl Sequence {
-    /// Converts the record of release 0.5.0, which has one bit for each attack that was `tried`, and
-    /// rows that tell their kind only by their words.
-    pub(super) fn from_release(tried: u64, rows: &[Row]) -> Self {
-        let openings = [
-            "You crashed",
-            "You cut off",
-            "You cut the power",
-            "You forged",
-            "You let",
-            "You switched",
-        ];
-        let attacks = Kind::ATTACKS.into_iter().zip(openings).enumerate();
-        let mut sequence = Self::default();
-        for (_, (kind, opening)) in attacks.filter(|(bit, _)| tried & (1 << bit) != 0) {
-            let row = rows.iter().rfind(|row| row.description.starts_with(opening)).cloned();
-            sequence.finished.push(Finished { kind, row, was_in_sandbox: false, left_at: None });
-        }
-        sequence
+    /// Adds a part that was finished before the page was loaded.
+    pub(crate) fn restore(&mut self, kind: Kind, row: Option<Row>, was_in_sandbox: bool) {
+        self.finished.push(Finished { kind, row, was_in_sandbox, left_at: None });
     }
 
     /// Returns the part to offer, given the visitor's `own` bank. `None` means the ending.
@@ -80,7 +47,9 @@ impl Sequence {
     }
 
     fn next_attack(&self) -> Option<Kind> {
-        Kind::ATTACKS.into_iter().chain([Kind::RuleOn]).find(|kind| self.get(*kind).is_none())
+        let mut attacks =
+            SEQUENCE.iter().copied().filter(|kind| kind.definition().role != Role::Opening);
+        attacks.find(|kind| self.get(*kind).is_none())
     }
 
     pub(super) fn get(&self, kind: Kind) -> Option<&Finished> {
@@ -111,7 +80,7 @@ impl Sequence {
     /// Returns the rows that sandboxes add to the list of the visitor's own run, each with its turn
     /// there. Money that a sandbox has lost is not that bank's.
     pub(super) fn survived_elsewhere(&self) -> Vec<(u64, Row)> {
-        let attacks = self.finished.iter().filter(|finished| finished.kind != Kind::RuleOn);
+        let attacks = self.finished.iter().filter(|finished| finished.kind.is_counted());
         let listed = attacks.filter_map(|finished| {
             let turn = finished.left_at?;
             let mut row = finished.row.clone().filter(|row| row.outcome == Outcome::Survived)?;

@@ -2,6 +2,7 @@
 
 use super::browser::act;
 use super::tab::{Tab, signed};
+use crate::features::attacks::SEQUENCE;
 use crate::model::command::Command;
 use crate::model::queries::running;
 use crate::model::selection::Selection;
@@ -11,7 +12,7 @@ use raftbank_sim::sim::{Action, Config};
 use test_effort::effort;
 
 /// The presses from a new bank to the ending.
-const PRESSES: u32 = 9;
+const PRESSES: u32 = SEQUENCE.len() as u32 + 1;
 
 const VERDICT: [&str; 2] = ["The bank survived five attacks.", "Only the sixth lost money."];
 
@@ -142,6 +143,19 @@ fn the_progress_of_release_0_6_0_is_continued() {
     let ending = tab.ending().unwrap();
     assert_eq!(ending.rows[0].description, "You crashed S2, the leader.");
     assert_eq!(ending.rows[1].description, "You cut off S3, the leader, and S1.");
+}
+
+#[test]
+fn a_whole_sequence_in_the_form_of_release_0_6_0_keeps_its_ending() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.follow(PRESSES);
+    let ending = tab.ending().unwrap();
+    let note = tab.controller.attacks_note().unwrap().replace("\"progress\"", "\"sequence\"");
+    assert!(note.contains("\"sequence\""));
+    tab.reload();
+    tab.controller.restore_attacks(&note);
+    tab.follow(1);
+    assert_eq!(tab.ending(), Some(ending));
 }
 
 /// Lets Alice pay, and drops the first message of a kind.

@@ -3,6 +3,7 @@
 use super::super::browser::act;
 use super::super::tab::Tab;
 use super::visitor::Move::{self, *};
+use crate::features::attacks::Kind;
 use crate::features::settings::form::Field;
 use crate::model::command::{
     BanksCommand, Command, CompareCommand, LessonCommand, SearchCommand, SettingsCommand, Travel,
@@ -33,12 +34,12 @@ const fn flow(name: &'static str, start: &'static [Move], steps: &'static [Move]
 pub(super) const FLOWS: &[Flow] = &[
     flow("the payment", &[], &[NEXT, Wait(1), Settle]),
     flow("the crash", PAID, &[NEXT, Wait(3), Settle]),
-    flow("the partition", &[Follow(2)], &[NEXT, Wait(3), Wait(3), Settle]),
-    flow("the power cut", &[Follow(3)], &[NEXT, Wait(3), Wait(3), Settle]),
-    flow("the forgery", &[Follow(4)], &[NEXT, Wait(4), Settle]),
-    flow("the lie", &[Follow(5)], &[NEXT, Wait(2), Wait(2), Settle]),
-    flow("the rule off", &[Follow(6)], &[NEXT, Wait(3), Settle, Press("Run it again"), Settle]),
-    flow("the rule on", &[Follow(7)], &[NEXT, Wait(3), Settle, NEXT]),
+    flow("the partition", &[UpTo(Kind::Partition)], &[NEXT, Wait(3), Wait(3), Settle]),
+    flow("the power cut", &[UpTo(Kind::PowerCut)], &[NEXT, Wait(3), Wait(3), Settle]),
+    flow("the forgery", &[UpTo(Kind::Forgery)], &[NEXT, Wait(4), Settle]),
+    flow("the lie", &[UpTo(Kind::Lie)], &[NEXT, Wait(2), Wait(2), Settle]),
+    flow("the rule off", &[UpTo(Kind::RuleOff)], &[NEXT, Wait(3), Settle, Press("Run it again"), Settle]),
+    flow("the rule on", &[UpTo(Kind::RuleOn)], &[NEXT, Wait(3), Settle, NEXT]),
     flow("a partition by hand", PAID, &[Press("Partition"), PAY, Settle, Press("Heal")]),
     flow("the tour", &[], &[OPEN_TOUR, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD]),
     flow("the tour’s mining", &[OPEN_TOUR], &[PAY, Wait(3), ONWARD, Settle]),
@@ -55,7 +56,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("a longer delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "5000")), Do("type a delay", |tab| edit(tab, Field::DelayMin, "1000")), APPLY]),
     flow("a shorter delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "20")), APPLY]),
     flow("switching banks", PAID, &[START_AGAIN, PAY, Settle, Do("open the other bank", other_bank)]),
-    flow("the signatures", &[Follow(6)], &[Press("Check the signatures")]),
+    flow("the signatures", &[UpTo(Kind::RuleOff)], &[Press("Check the signatures")]),
     flow("two branches", &[Settle, PAY, Settle, Do("seek", seek), PAY], &[Do("compare the branches", side_by_side), Press("Close")]),
     flow("the double spend", &[], &[COMPARE, Press("Go on")]),
     flow("comparing the own bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),

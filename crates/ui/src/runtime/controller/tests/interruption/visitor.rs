@@ -3,6 +3,7 @@
 use super::super::tab::{Tab, signed};
 use super::checks::{self, Memory};
 use super::tables::Flow;
+use crate::features::attacks::{Kind, SEQUENCE};
 use crate::model::command::Command;
 use std::fmt;
 
@@ -15,8 +16,8 @@ pub(super) enum Move {
     Do(&'static str, fn(&Tab) -> Option<Command>),
     /// Repeats the last press at once, in the same place.
     Again,
-    /// Presses *Next* so many times, and waits for each result.
-    Follow(u32),
+    /// Presses *Next* until it offers this part, and waits for each result.
+    UpTo(Kind),
     /// Waits for so many ticks.
     Wait(u32),
     Settle,
@@ -30,7 +31,7 @@ impl fmt::Display for Move {
         match self {
             Self::Press(label) => write!(f, "press “{label}”"),
             Self::Do(name, _) => f.write_str(name),
-            Self::Follow(_) => f.write_str("follow Next"),
+            Self::UpTo(_) => f.write_str("follow Next"),
             Self::Again => f.write_str("press again"),
             Self::Wait(_) | Self::Settle => f.write_str("wait"),
             Self::Reload => f.write_str("reload"),
@@ -108,7 +109,9 @@ impl Visitor {
             }
             Move::Do(_, command) => self.press(command(&self.tab)?),
             Move::Again => self.press_again(last_press?),
-            Move::Follow(presses) => self.tab.follow(presses),
+            Move::UpTo(kind) => {
+                self.tab.follow(SEQUENCE.iter().position(|part| *part == kind)? as u32)
+            }
             Move::Wait(ticks) => self.tab.wait(ticks),
             Move::Settle => self.tab.settle(),
             Move::Reload => self.tab.reload(),

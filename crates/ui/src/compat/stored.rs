@@ -1,0 +1,3 @@
+//! Reads what earlier releases left in the browser.
+
+pub(crate) mod attacks;

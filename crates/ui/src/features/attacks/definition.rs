@@ -1,0 +1,254 @@
+//! The parts of the sequence. To add one, put it into [`Kind`], and give it its [`Definition`].
+
+use super::attack::Attack;
+use super::plan::{Stage, Step, has_all_members};
+use super::result::has_payments;
+use crate::model::queries::actions::{can_afford, default_payment, minority_partition, pay};
+use crate::model::queries::awaited::settled_leader;
+use crate::model::queries::running;
+use crate::model::tamper::{TamperCommand, Tampering};
+use raftbank_bank::base::{Index, Rule, Rules, ServerId};
+use raftbank_bank::server::Server;
+use raftbank_sim::sim::{Action, ActionKind, Simulation, Trick, World};
+use serde::{Deserialize, Serialize};
+
+/// Declares the kinds together with their list, so that none can be left out of it.
+macro_rules! kinds {
+    ($($kind:ident),+) => {
+        /// A part of the sequence. The names are stored across a reload.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        pub(crate) enum Kind { $($kind),+ }
+
+        /// The order in which *Next* offers the parts.
+        pub(crate) const SEQUENCE: &[Kind] = &[$(Kind::$kind),+];
+    };
+}
+
+kinds!(Payment, Crash, Partition, PowerCut, Forgery, Lie, RuleOff, RuleOn);
+
+/// Everything that tells one part from the others.
+pub(super) struct Definition {
+    /// Returns the words with which *Next* offers it in a bank.
+    pub offer: fn(&World) -> String,
+    pub role: Role,
+    pub bank: Bank,
+    /// Returns its first step, or `None` while it waits for the bank. A part has no strike if its
+    /// sandbox plays by itself.
+    pub strike: Option<fn(&Simulation) -> Option<Strike>>,
+    /// The words of *Next* after the last step.
+    pub watching: &'static str,
+    /// Says whether it has ended, given whether its row has its result.
+    pub is_over: fn(&World, bool) -> bool,
+    /// Says whether a fault counts as this part, even if the visitor has made it by hand.
+    pub is_shown_by: fn(&Attack) -> bool,
+}
+
+/// A step, and the stage that it leads to.
+type Strike = (Stage, Step);
+
+/// The place of a part among the results.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// It has no result, and only a bank without payments needs it.
+    Opening,
+    /// It is counted, and has a row in the ending. If it is survived, the caveat follows its result.
+    Attack { caveat: Option<&'static str> },
+    /// It is not counted, and its result is added to that of this attack.
+    Sequel(Kind),
+}
+
+/// The bank in which a part takes place.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Bank {
+    Own,
+    /// The visitor's bank, or an example if that one cannot take the attack.
+    OwnIfSound,
+    /// A copy of the visitor's bank, or such an example.
+    Copy {
+        needs_signatures: bool,
+    },
+    /// An example with these rules, in which the reply to a payment is dropped.
+    LosingReply(Rules),
+}
+
+impl Kind {
+    pub(super) fn definition(self) -> Definition {
+        const ATTACK: Role = Role::Attack { caveat: None };
+        const FOLLOWING: &str = "Following the payment…";
+        const STARTING: &str = "Starting from the disks…";
+        match self {
+            Self::Payment => Definition {
+                offer: |world| default_payment(world).map(|(words, _)| words).unwrap_or_default(),
+                role: Role::Opening,
+                bank: Bank::Own,
+                strike: Some(|bank| Some((Stage::Watching, Step::Act(vec![pay(bank.world())?.1])))),
+                watching: FOLLOWING,
+                is_over: |world, _| is_answered(world),
+                is_shown_by: |_| false,
+            },
+            Self::Crash => Definition {
+                offer: |_| "crash the leader".into(),
+                role: ATTACK,
+                bank: Bank::OwnIfSound,
+                strike: Some(crash),
+                watching: FOLLOWING,
+                is_over: |world, has_result| has_result && is_answered(world),
+                is_shown_by: |fault| {
+                    matches!(fault.action, ActionKind::Crash { .. }) && !fault.is_power_cut
+                },
+            },
+            Self::Partition => Definition {
+                offer: |_| "partition the network".into(),
+                role: ATTACK,
+                bank: Bank::OwnIfSound,
+                strike: Some(partition),
+                watching: FOLLOWING,
+                is_over: |world, has_result| has_result && is_answered(world),
+                is_shown_by: |fault| {
+                    matches!(
+                        fault.action,
+                        ActionKind::Partition { .. } | ActionKind::Isolate { .. }
+                    )
+                },
+            },
+            Self::PowerCut => Definition {
+                offer: |_| "cut the power".into(),
+                role: ATTACK,
+                bank: Bank::OwnIfSound,
+                strike: Some(cut_power),
+                watching: STARTING,
+                is_over: |_, has_result| has_result,
+                is_shown_by: |fault| fault.is_power_cut,
+            },
+            Self::Forgery => Definition {
+                offer: |_| "forge a block".into(),
+                role: ATTACK,
+                bank: Bank::Copy { needs_signatures: false },
+                strike: Some(forge),
+                watching: STARTING,
+                // The server has reacted at once, and the Tamper panel holds the clock.
+                is_over: |_, _| true,
+                is_shown_by: |fault| matches!(fault.action, ActionKind::Edit { .. }),
+            },
+            Self::Lie => Definition {
+                offer: |_| "let a server lie".into(),
+                role: Role::Attack {
+                    caveat: Some(
+                        "Raft does not prevent lies: with crashes too, money can be lost.",
+                    ),
+                },
+                bank: Bank::Copy { needs_signatures: true },
+                strike: Some(lie),
+                watching: "Asking the liar to lead…",
+                is_over: |_, has_result| has_result,
+                is_shown_by: |fault| matches!(fault.action, ActionKind::Lie { .. }),
+            },
+            Self::RuleOff => Definition {
+                offer: |_| "switch off a rule".into(),
+                role: ATTACK,
+                bank: Bank::LosingReply(Rules::ALL_ON.without(Rule::ExactlyOnce)),
+                strike: None,
+                watching: FOLLOWING,
+                is_over: |_, has_result| has_result,
+                is_shown_by: |_| false,
+            },
+            Self::RuleOn => Definition {
+                offer: |_| "repeat that with the rule on".into(),
+                role: Role::Sequel(Self::RuleOff),
+                bank: Bank::LosingReply(Rules::ALL_ON),
+                ..Self::RuleOff.definition()
+            },
+        }
+    }
+
+    pub(super) fn is_counted(self) -> bool {
+        matches!(self.definition().role, Role::Attack { .. })
+    }
+
+    pub(super) fn loses_reply(self) -> bool {
+        matches!(self.definition().bank, Bank::LosingReply(_))
+    }
+}
+
+/// The servers and the payment that an attack uses.
+struct Targets {
+    leader: ServerId,
+    follower: ServerId,
+    payment: Action,
+}
+
+impl Targets {
+    /// Returns `None` until the bank has settled, with every member up and connected.
+    fn of(world: &World) -> Option<Self> {
+        let leader = settled_leader(world, None).filter(|_| has_all_members(world))?;
+        let voters = leader.raft().membership().voters();
+        let follower = voters.iter().copied().find(|id| *id != leader.id())?;
+        Some(Self { leader: leader.id(), follower, payment: pay(world)?.1 })
+    }
+
+    /// Makes a fault, and puts a payment at stake by sending it to the leader.
+    fn with_payment(&self, fault: Action) -> Step {
+        let mut payment = self.payment.clone();
+        if let Action::Submit { via, .. } = &mut payment {
+            *via = Some(self.leader);
+        }
+        Step::Act(vec![fault, payment])
+    }
+
+    fn pay_first(self) -> Strike {
+        (Stage::Preparing, Step::Act(vec![self.payment]))
+    }
+}
+
+fn crash(bank: &Simulation) -> Option<Strike> {
+    let targets = Targets::of(bank.world())?;
+    Some((Stage::Watching, targets.with_payment(Action::Crash { server: targets.leader })))
+}
+
+fn partition(bank: &Simulation) -> Option<Strike> {
+    let groups = minority_partition(bank.world())?;
+    Some((Stage::Watching, Targets::of(bank.world())?.with_payment(Action::Partition { groups })))
+}
+
+fn cut_power(bank: &Simulation) -> Option<Strike> {
+    let targets = Targets::of(bank.world())?;
+    if !has_payments(bank) && can_pay(bank.world(), &targets.payment) {
+        return Some(targets.pay_first());
+    }
+    let servers: Vec<ServerId> = running(bank.world()).map(Server::id).collect();
+    let crashes = servers.iter().map(|server| Action::Crash { server: *server }).collect();
+    Some((Stage::Dark(servers), Step::Act(crashes)))
+}
+
+fn forge(bank: &Simulation) -> Option<Strike> {
+    let targets = Targets::of(bank.world())?;
+    let Some(edit) = block_to_forge(bank.world(), targets.follower) else {
+        return Some(targets.pay_first());
+    };
+    // Any amount will do, as long as it differs from the original.
+    let amount = if edit.amounts[0] == "50" { "5" } else { "50" };
+    let open = TamperCommand::Begin(targets.follower, edit.height());
+    Some((Stage::RealBlock(amount), Step::Tamper(vec![open])))
+}
+
+/// Starts a lie together with a payment, because it needs a new block to lie about.
+fn lie(bank: &Simulation) -> Option<Strike> {
+    let targets = Targets::of(bank.world())?;
+    let lie = Action::Lie { server: targets.follower, trick: Some(Trick::ForgetBlocks) };
+    Some((Stage::Lying(targets.follower), targets.with_payment(lie)))
+}
+
+fn can_pay(world: &World, payment: &Action) -> bool {
+    matches!(payment, Action::Submit { client, .. } if can_afford(world, *client))
+}
+
+/// Finds the newest payment that has a block after it, so that a forgery breaks a link.
+fn block_to_forge(world: &World, server: ServerId) -> Option<Tampering> {
+    let victim = world.server(server)?;
+    let mut newest_first = (victim.base().0 + 1..victim.raft().last_index().0).rev();
+    newest_first.find_map(|index| Tampering::begin(world, server, Index(index)))
+}
+
+fn is_answered(world: &World) -> bool {
+    world.clients().all(|client| client.unanswered() == 0)
+}
