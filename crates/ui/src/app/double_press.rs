@@ -1,32 +1,61 @@
-//! Keeps the second half of a double click from pressing something else.
-//!
-//! A press may turn its button into the opposite, or put another button under the pointer. The
-//! second click counts only if it meets a button that still says the same.
+//! Drops the browser's events for a press that [`Press::is_stray_after`] the last one.
 
+use crate::model::double_press::Press;
 use crate::platform::browser;
-use std::cell::RefCell;
+use crate::widgets::geometry::Point;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{Event, MouseEvent};
+use web_sys::{Event, MouseEvent, PointerEvent};
 
-/// The attributes that, with its text, make up what a button says.
+/// The events that the guard handles, before any component does. A stray `mousedown` would select
+/// the text that has taken the control's place.
+pub(super) const EVENTS: [&str; 3] = ["pointerdown", "mousedown", "click"];
+
+/// The attributes that, with its text, make up what a control says.
 const STATES: [&str; 4] = ["aria-label", "aria-expanded", "aria-pressed", "aria-checked"];
 
-/// Returns the handler for `click`, and for `mousedown`, which would select the text that has taken
-/// the button's place. It must run before those of the components.
 pub(super) fn guard() -> impl Fn(Event) + Clone {
     let first = Rc::new(RefCell::new(None));
+    let is_mouse = Rc::new(Cell::new(true));
     move |event| {
-        let Some(click) = event.dyn_ref::<MouseEvent>() else { return };
-        let button = browser::closest(&event, "button");
-        let meaning = button
-            .map(|button| (button.text_content(), STATES.map(|name| button.get_attribute(name))));
-        // `detail` counts the clicks in quick succession at one place.
-        if click.detail() != 2 {
-            first.replace(meaning);
-        } else if first.borrow().is_some() && *first.borrow() != meaning {
+        // Not every browser says in a click which pointer has made it.
+        if let Some(pointer) = event.dyn_ref::<PointerEvent>()
+            && event.type_() == "pointerdown"
+        {
+            return is_mouse.set(pointer.pointer_type() == "mouse");
+        }
+        let Some(press) = event.dyn_ref().map(|event| describe(event, is_mouse.get())) else {
+            return;
+        };
+        if first.borrow().as_ref().is_some_and(|first| press.is_stray_after(first)) {
             event.prevent_default();
             event.stop_propagation();
+        } else {
+            first.replace((event.type_() == "click").then_some(press));
         }
+    }
+}
+
+fn describe(event: &MouseEvent, is_mouse: bool) -> Press {
+    let control = browser::closest(event, "button, [data-server]");
+    // `detail` is the count of clicks. It is 0 for a key, and for a script's `click()`.
+    let is_key = event.detail() == 0 && event.is_trusted();
+    let place =
+        match control.as_ref().filter(|_| is_key).map(|control| control.get_bounding_client_rect())
+        {
+            Some(bounds) => Point::new(bounds.x() + bounds.width() / 2.0, bounds.y()),
+            None => Point::new(event.client_x().into(), event.client_y().into()),
+        };
+    let meaning = control.map(|control| {
+        let states = STATES.iter().filter_map(|name| control.get_attribute(name));
+        states.chain(control.text_content()).collect()
+    });
+    let is_counted = !event.is_trusted() || (is_mouse && !is_key);
+    Press {
+        at_ms: event.time_stamp(),
+        place,
+        click_count: is_counted.then(|| event.detail()),
+        meaning,
     }
 }

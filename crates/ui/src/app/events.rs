@@ -115,9 +115,9 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     }
 }
 
-pub(crate) fn guard_double_presses() -> [Listener; 2] {
+pub(crate) fn guard_double_presses() -> [Listener; 3] {
     let guard = double_press::guard();
-    ["mousedown", "click"].map(|event| listen_in_phase(event, true, guard.clone()))
+    double_press::EVENTS.map(|event| listen_in_phase(event, true, guard.clone()))
 }
 
 fn listen(event: &'static str, handle: impl Fn(web_sys::Event) + 'static) -> Listener {

@@ -1,6 +1,7 @@
 //! State and vocabulary that all features share: commands, the selection and queries about a bank.
 
 pub(crate) mod command;
+pub(crate) mod double_press;
 pub mod drafts;
 pub(crate) mod hand_in;
 pub(crate) mod holds;

@@ -30,13 +30,7 @@ impl Controller {
             || self.is_comparison_behind()
             || screen.needs_paint
             || screen.schedule.is_due()
-            || self.deadlines_ms().next().is_some()
-    }
-
-    /// Lists the real times at which the page changes, even if virtual time stands still.
-    fn deadlines_ms(&self) -> impl Iterator<Item = f64> {
-        let button = self.screen.spent_button.as_ref().map(|spent| spent.until_ms);
-        button.into_iter().chain(self.plan_deadline_ms())
+            || self.plan_deadline_ms().is_some()
     }
 
     /// Does the work of the frame at real time `at`, in milliseconds. Returns whether the engine is
@@ -75,7 +69,7 @@ impl Controller {
         if (was_advancing || has_rushed) && !self.is_advancing() {
             self.screen.schedule.request_full_refresh();
         }
-        if self.deadlines_ms().any(|due_ms| due_ms <= self.platform.clock_ms()) {
+        if self.plan_deadline_ms().is_some_and(|due_ms| due_ms <= self.platform.clock_ms()) {
             self.screen.schedule.request_full_refresh();
         }
         is_at_top_speed && self.is_advancing()

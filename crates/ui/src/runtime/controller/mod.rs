@@ -147,7 +147,6 @@ impl Controller {
         run.seeking = None;
         run.forgery = None;
         run.attacks.plan = None;
-        self.screen.spent_button = None;
         run.script.fast_forward_to = None;
         self.search = None;
         self.screen.needs_paint = false;

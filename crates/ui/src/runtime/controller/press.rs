@@ -1,37 +1,18 @@
-//! The page's response to a pressed action: its result gets the sidebar, and a second press does not
-//! undo it.
+//! The page's response to a pressed action: its result gets the sidebar.
 
 use super::Controller;
-use crate::features::sidebar::{Actions, Suggestion};
-use crate::model::command::Command;
 use crate::model::queries::server_actions::{self, Verb};
 use crate::model::selection::{Panel, Selection};
 use raftbank_sim::sim::{Action, ActionKind};
-
-/// The real time within which two presses count as one double press, in milliseconds.
-const DOUBLE_PRESS_MS: f64 = 500.0;
-
-/// The button that has just partitioned or healed. It stays, disabled, before its opposite appears.
-pub(super) struct SpentButton {
-    slot: Suggestion,
-    pub until_ms: f64,
-}
 
 impl Controller {
     /// Applies an action that the visitor has pressed, and brings its result into view.
     pub(super) fn press_action(&mut self, action: Action) {
         self.finish_seek();
-        let [.., slot] = Actions::of(self.simulation().world(), self.simulation().trace()).slots;
-        let is_in_slot = slot.command == Some(Command::Act(action.clone()));
         if self.followed_lesson().is_none() && self.simulation().world().check(&action).is_ok() {
             self.make_room_for(&action);
         }
         self.act(action);
-        if is_in_slot {
-            let until_ms = self.platform.clock_ms() + DOUBLE_PRESS_MS;
-            self.screen.spent_button =
-                Some(SpentButton { slot: Suggestion { command: None, ..slot }, until_ms });
-        }
     }
 
     /// Closes what would hide an action's result. An inspector of the action's own subject shows
@@ -72,13 +53,5 @@ impl Controller {
         self.cancel_search();
         self.screen.state.look.panel = keys;
         self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
-    }
-
-    pub(super) fn main_actions(&self) -> Actions {
-        let mut actions = Actions::of(self.simulation().world(), self.simulation().trace());
-        if let Some(spent) = &self.screen.spent_button {
-            actions.slots[2].clone_from(&spent.slot);
-        }
-        actions
     }
 }

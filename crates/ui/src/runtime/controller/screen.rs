@@ -2,7 +2,6 @@
 //! commands that change it: the selection, notices, banners and the display mode.
 
 use super::page::Details;
-use super::press::SpentButton;
 use super::{Controller, Effect};
 use crate::features::diagram::menu::ServerMenu;
 use crate::features::lesson::step_view::StepView;
@@ -48,7 +47,6 @@ pub(crate) struct Screen {
     pub(super) shows_ending: bool,
     /// Whether the selected server has been attacked since it was selected.
     pub(super) has_attacked_selection: bool,
-    pub(super) spent_button: Option<SpentButton>,
     pub(crate) is_printing: bool,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(crate) needs_paint: bool,
@@ -64,7 +62,6 @@ impl Screen {
         self.narrator = Narrator::default();
         self.narrator.rescue = rescue;
         self.shows_ending = false;
-        self.spent_button = None;
         self.follower = Follower::default();
         self.server_menu = None;
         self.announced_up_to = EventId(0);

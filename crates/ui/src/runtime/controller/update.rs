@@ -15,7 +15,6 @@ impl Controller {
     /// Follows the events since the last call. The driver calls this before it builds the page.
     pub(crate) fn update(&mut self) -> Views {
         let has_other_views = self.follow_step_view();
-        self.screen.spent_button.take_if(|spent| spent.until_ms <= self.platform.clock_ms());
         self.sync_lesson_branch();
         self.follow_attacks();
         self.sync_tampering();

@@ -1,4 +1,4 @@
-//! The Yew components of a server's menu: its place in the window, its focus and its keys.
+//! The Yew component of a server's menu: its place in the window, its focus and its keys.
 
 use super::DIAGRAM_ID;
 use crate::features::diagram::geometry::{Point, Rect};
@@ -7,7 +7,6 @@ use crate::model::command::{Command, ServerMenuCommand};
 use crate::platform::browser;
 use crate::text::decimal::tenths;
 use crate::widgets::press::on;
-use gloo_timers::callback::Timeout;
 use raftbank_bank::base::ServerId;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -16,47 +15,14 @@ use yew::prelude::*;
 const MENU: &str = ".server-menu";
 const CLOSE: Command = Command::ServerMenu(ServerMenuCommand::Close);
 
-/// The longest time between the two halves of a double press, in milliseconds.
-const DOUBLE_PRESS_MS: u32 = 400;
-
 #[derive(Properties, PartialEq)]
-pub(super) struct LayerProps {
-    pub menu: Option<ServerMenu>,
+pub(super) struct Props {
+    pub menu: ServerMenu,
     pub send: Callback<Command>,
 }
 
-/// The open menu, if there is one. A pressed entry leaves an invisible shield behind for a moment,
-/// so that a double press does not hit what the menu has covered.
 #[component]
-pub(super) fn MenuLayer(LayerProps { menu, send }: &LayerProps) -> Html {
-    let shield = use_state_eq(|| None::<Point>);
-    use_effect_with(*shield, {
-        let shield = shield.setter();
-        move |at| {
-            let timeout = at.map(|_| Timeout::new(DOUBLE_PRESS_MS, move || shield.set(None)));
-            move || drop(timeout)
-        }
-    });
-    let pressed_at = on(shield.setter(), |shield, at: Point| shield.set(Some(at)));
-    html! {
-        if let Some(menu) = menu {
-            <Menu key={menu.server.number()} menu={menu.clone()} {send} {pressed_at} />
-        } else if let Some(at) = *shield {
-            <div class="press-shield" ~style={position(at)} />
-        }
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct Props {
-    menu: ServerMenu,
-    send: Callback<Command>,
-    /// Receives the point of the window at which a pointer has pressed an entry.
-    pressed_at: Callback<Point>,
-}
-
-#[component]
-fn Menu(props: &Props) -> Html {
+pub(super) fn Menu(props: &Props) -> Html {
     let (server, entries) = (props.menu.server, &props.menu.entries);
     use_effect_with(server, {
         let send = props.send.clone();
@@ -89,18 +55,17 @@ fn Menu(props: &Props) -> Html {
 
 fn button(entry: &MenuEntry, starts_section: bool, props: &Props) -> Html {
     let server = props.menu.server;
-    let handles = (entry.clone(), props.send.clone(), props.pressed_at.clone());
-    let onclick = on(handles, move |(entry, send, pressed_at), event: MouseEvent| {
-        // `detail` counts the clicks in a row, and is 0 for a key. A second click was meant for
-        // the server.
-        match event.detail() {
-            _ if !entry.is_enabled => return,
-            0 => browser::focus_selector(&selector(server)),
-            1 => pressed_at.emit(Point::new(event.client_x().into(), event.client_y().into())),
-            _ => return,
-        }
-        send.emit(entry.command.clone());
-    });
+    let onclick =
+        on((entry.clone(), props.send.clone()), move |(entry, send), event: MouseEvent| {
+            if !entry.is_enabled {
+                return;
+            }
+            // `detail` is 0 for a key.
+            if event.detail() == 0 {
+                browser::focus_selector(&selector(server));
+            }
+            send.emit(entry.command.clone());
+        });
     html! {
         <button type="button" role="menuitem" tabindex="-1" class={starts_section.then_some("starts-section")}
             aria-disabled={(!entry.is_enabled).then_some("true")} {onclick}>{ &entry.label }</button>

@@ -21,7 +21,7 @@ use crate::text::decimal::hundredths;
 use crate::widgets::Icon;
 use crate::widgets::press::{on, press};
 use cards::ClientCard;
-use menu::MenuLayer;
+use menu::Menu;
 use raftbank_bank::base::{Index, ServerId};
 use std::rc::Rc;
 use std::str::FromStr;
@@ -180,7 +180,9 @@ pub fn DiagramPane(props: &Props) -> Html {
             if let Some(corner) = &controls.drag_hint {
                 <p class="corner-hint" ~style={position(corner)}>{ "Press a server to " }<br />{ "crash or move it." }</p>
             }
-            <MenuLayer menu={controls.menu.clone()} {send} />
+            if let Some(menu) = &controls.menu {
+                <Menu key={menu.server.number()} menu={menu.clone()} {send} />
+            }
         </>
     }
 }

@@ -14,7 +14,7 @@ pub(super) enum Move {
     Press(&'static str),
     /// Uses a control elsewhere on the page. The function returns `None` if it is not there.
     Do(&'static str, fn(&Tab) -> Option<Command>),
-    /// Repeats the last press at once, in the same place.
+    /// Repeats the last press at once, as on a page that has not been drawn since.
     Again,
     /// Presses *Next* until it offers this part, and waits for each result.
     UpTo(Kind),
@@ -43,8 +43,8 @@ impl fmt::Display for Move {
 pub(super) struct Visitor {
     pub tab: Tab,
     memory: Memory,
-    /// The last move's command, and its place if it was one of the three main actions.
-    last_press: Option<(Command, Option<usize>)>,
+    /// The last move's command.
+    last_press: Option<Command>,
     is_rehearsing: bool,
     faults: Vec<String>,
 }
@@ -108,7 +108,7 @@ impl Visitor {
                 self.press(command);
             }
             Move::Do(_, command) => self.press(command(&self.tab)?),
-            Move::Again => self.press_again(last_press?),
+            Move::Again => self.tab.send(last_press?),
             Move::UpTo(kind) => {
                 self.tab.follow(SEQUENCE.iter().position(|part| *part == kind)? as u32)
             }
@@ -122,30 +122,12 @@ impl Visitor {
 
     fn press(&mut self, command: Command) {
         let before = self.tab.view();
-        let place =
-            before.actions.iter().position(|action| action.command.as_ref() == Some(&command));
         self.memory.note_press(&self.tab, &command);
         self.tab.send(command.clone());
         if !self.is_rehearsing {
             let after = self.tab.view();
             self.faults.extend(checks::response(&self.tab, &command, &before, &after).err());
         }
-        self.last_press = Some((command, place));
-    }
-
-    /// Sends a command again, as a page does that has not been drawn since. A main action keeps its
-    /// place, so there the second press meets whatever has taken it.
-    fn press_again(&mut self, (first, place): (Command, Option<usize>)) {
-        let second = match place {
-            Some(place) => {
-                self.tab.view().actions.get(place).and_then(|action| action.command.clone())
-            }
-            None => Some(first.clone()),
-        };
-        let Some(second) = second else { return };
-        if second != first {
-            self.faults.push(format!("a double press sends {second:?} too"));
-        }
-        self.tab.send(second);
+        self.last_press = Some(command);
     }
 }
