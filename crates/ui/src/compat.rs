@@ -7,6 +7,7 @@ pub mod clock;
 pub mod command;
 pub mod dock;
 pub mod inspect;
+pub(crate) mod kept;
 pub mod keys;
 pub mod kit;
 pub mod learn;

@@ -123,7 +123,7 @@ fn as_one_crate(tokens: &[Token]) -> Vec<Token> {
 }
 
 /// Checks a file of the page. Test files may import from any layer, but only `compat` may use the
-/// paths of earlier releases.
+/// paths of earlier releases. The readers of their data, and what public fields name, are open to all.
 fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
     let layer = |name: &str| PAGE.iter().position(|layer| *layer == name);
     let module = module_of(file);
@@ -137,8 +137,7 @@ fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
         let segments: Vec<&str> = path.segments.iter().map(String::as_str).collect();
         let message = match segments[..] {
             [] | ["*"] => "the whole crate is imported: name the layer".to_owned(),
-            // Old data has to be read, and Share's preview has a released field of this type.
-            ["compat", "stored", ..] | ["compat", "story", "Voice"] => return None,
+            ["compat", "stored" | "kept", ..] => return None,
             ["compat", ..] => {
                 "compat holds the paths of an earlier release: import from the item's layer"
                     .to_owned()

@@ -1,10 +1,10 @@
 //! The items of `ui::inspect` in release 0.1.1: the inspector, which shows the details of the
 //! selection. They keep their old names here, so that code written for that release still compiles.
 
+pub use super::kept::{Edit, EditedPayment};
 pub use crate::features::inspector::{
-    ActionButton as Deed, Cause, Cell, CellState, Chain, Contrast, Copies, Direction, Edit,
-    EditedPayment, Fact, File, Inspector, Item, Moment, TrickChoice, rejoin,
-    remove_member as take_out,
+    ActionButton as Deed, Cause, Cell, CellState, Chain, Contrast, Copies, Direction, Fact, File,
+    Inspector, Item, Moment, TrickChoice, rejoin, remove_member as take_out,
 };
 #[cfg(target_arch = "wasm32")]
 pub use crate::features::inspector::{InspectorView, facts_card};

@@ -21,3 +21,19 @@ impl Summary {
         self.rules_summary()
     }
 }
+
+impl form::Field {
+    /// The servers and clients. Changing them starts a new bank.
+    pub const MEMBERS: [Self; 4] = [Self::Servers, Self::Spares, Self::Clients, Self::Opening];
+
+    /// Mining and timers. Changing them starts a new bank.
+    pub const TIMING: [Self; 7] = [
+        Self::ElectionMin,
+        Self::ElectionMax,
+        Self::Heartbeat,
+        Self::Difficulty,
+        Self::HashRate,
+        Self::Capacity,
+        Self::Compact,
+    ];
+}

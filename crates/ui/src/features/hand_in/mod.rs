@@ -5,7 +5,6 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
-pub(crate) mod former;
 pub(crate) mod marking;
 pub(crate) mod workbook;
 

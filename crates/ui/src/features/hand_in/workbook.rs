@@ -3,7 +3,7 @@
 //! Records are only ever merged. The earlier answer to a question counts, so it does not matter in
 //! which order tabs, devices and old releases add theirs.
 
-use super::former;
+use crate::compat::stored;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::platform::work::WorkStore;
 use raftbank_engine::scenario::library::{self, Chapter, Entry, LIBRARY};
@@ -31,7 +31,7 @@ impl Workbook {
     /// Reads the stored records, with those of earlier releases.
     pub(crate) fn load(store: &dyn WorkStore) -> Self {
         let text = store.get(KEY).unwrap_or_default();
-        text.lines().filter_map(Record::from_line).chain(former::records(store)).collect()
+        text.lines().filter_map(Record::from_line).chain(stored::homework::records(store)).collect()
     }
 
     /// Stores the records, and returns whether that worked.
@@ -45,7 +45,7 @@ impl Workbook {
     }
 
     pub(crate) fn delete(store: &dyn WorkStore) {
-        for key in [KEY, former::ANSWERS_KEY, former::FINISHED_KEY] {
+        for key in [KEY, stored::homework::ANSWERS_KEY, stored::homework::FINISHED_KEY] {
             store.set(key, "");
         }
     }

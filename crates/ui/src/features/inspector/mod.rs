@@ -32,6 +32,7 @@ pub use component::{InspectorView, facts_card};
 pub use crate::model::queries::isolation::rejoin;
 pub use crate::model::queries::membership::remove_member;
 
+use crate::compat::kept::Edit;
 use crate::model::command::Command;
 use crate::model::workspace::requests::RequestSummary;
 use crate::text::string_enum;
@@ -139,25 +140,6 @@ impl Fact {
 pub struct Contrast {
     pub names: [String; 2],
     pub rows: Vec<(&'static str, [String; 2])>,
-}
-
-/// The form for tampering with a block, as release 0.1.1 described it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Edit {
-    pub payments: Vec<EditedPayment>,
-    /// The checks that the edited block fails, one sentence each.
-    pub broken: Vec<String>,
-    /// The cost of hiding the edit by mining again.
-    pub hiding: Option<String>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EditedPayment {
-    /// `Bob pays Carol`.
-    pub words: String,
-    pub typed: String,
-    pub was: u64,
-    pub problem: Option<String>,
 }
 
 /// The voters, each with whether it has the block at `height`.

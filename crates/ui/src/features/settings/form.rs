@@ -39,20 +39,6 @@ impl Field {
     pub const NETWORK: [Self; 5] =
         [Self::DelayMin, Self::DelayMax, Self::Loss, Self::Duplication, Self::Corruption];
 
-    /// The servers and clients. Changing them starts a new bank.
-    pub const MEMBERS: [Self; 4] = [Self::Servers, Self::Spares, Self::Clients, Self::Opening];
-
-    /// Mining and timers. Changing them starts a new bank.
-    pub const TIMING: [Self; 7] = [
-        Self::ElectionMin,
-        Self::ElectionMax,
-        Self::Heartbeat,
-        Self::Difficulty,
-        Self::HashRate,
-        Self::Capacity,
-        Self::Compact,
-    ];
-
     pub fn label(self) -> &'static str {
         Self::ALL[self as usize].3
     }

@@ -18,7 +18,7 @@ pub use crate::model::share_options::{Form, SHAPES, Shape, ShareOptions, Theme};
 
 pub use crate::text::prose::bytes;
 
-use crate::compat::story::Voice;
+use crate::compat::kept::Voice;
 use crate::features::diagram::figure::Figure;
 use crate::model::selection::{Emphasis, Pane, ViewState};
 use crate::platform::address::{self, Display, EmbedParts, LinkTarget};

@@ -5,7 +5,6 @@ mod track;
 
 pub use track::TrackView;
 
-use super::Playback;
 use super::clock_note::ClockNote;
 use super::{RunTab, SPEEDS, Speed, Tab, TimelineBar};
 use crate::model::command::{Command, SearchCommand, Travel};
@@ -16,18 +15,11 @@ use crate::widgets::{Icon, icon_button};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Renders the Timeline region. `window` is the time range that the workspace shows, unless that is
-/// the whole run.
-pub fn timeline_bar(
-    timeline: &TimelineBar,
-    playback: Playback,
-    window: Option<Window>,
-    send: &Callback<Command>,
-) -> Html {
-    timeline_bar_with_note(timeline, playback, None, window, send)
-}
+pub use super::Playback;
+pub use crate::compat::kept::component::timeline_bar;
 
-/// Like [`timeline_bar`], with a note under the clock on why it stands still.
+/// Renders the Timeline region, with a note under the clock on why it stands still. `window` is the
+/// time range that the workspace shows, unless that is the whole run.
 pub(crate) fn timeline_bar_with_note(
     timeline: &TimelineBar,
     playback: Playback,

@@ -8,7 +8,7 @@ use crate::features::run_kind::RunKind;
 use crate::features::timeline::branch_name;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::history::BranchError;
-use raftbank_sim::sim::{Action, ActionKind, Config};
+use raftbank_sim::sim::{Action, ActionKind};
 
 /// A reason why the user's action was not applied.
 #[derive(Debug, thiserror::Error)]
@@ -23,7 +23,7 @@ pub(crate) enum ActionError {
 
 impl Controller {
     /// Applies an action, or shows the reason why it was refused.
-    pub(super) fn act(&mut self, mut action: Action) {
+    pub(crate) fn act(&mut self, mut action: Action) {
         self.route_in_tour(&mut action);
         let result = self.try_act(action);
         self.show_error(result);
@@ -80,14 +80,6 @@ impl Controller {
         let result = self.try_act(action);
         self.session.run.playing &= was_playing;
         result
-    }
-
-    /// Changes the network's settings at once, and keeps the others for the next reset.
-    pub(super) fn configure(&mut self, config: Config) {
-        if config.network != *self.simulation().world().channel().settings() {
-            self.act(Action::Network { settings: config.network });
-        }
-        self.session.run.config = config;
     }
 
     /// Restores all of a server's links, or none if a challenge forbids any of that.

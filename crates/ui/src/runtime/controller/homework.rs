@@ -6,7 +6,7 @@
 //! Only two commands decide a question: an option, and *Skip*. Until then, nothing plays its step.
 
 use super::Controller;
-use crate::features::hand_in::former;
+use crate::compat::stored;
 use crate::features::hand_in::marking::{self, Keeping};
 use crate::features::hand_in::workbook::{Record, Workbook};
 use crate::features::lesson::player::{LessonPlayer, Source};
@@ -80,7 +80,8 @@ impl Controller {
     pub(super) fn note_lesson(&mut self) {
         self.sync_homework();
         let Some(player) = self.homework_player() else { return };
-        let unclaimed = former::unclaimed(self.platform.work(), &self.homework.workbook, player);
+        let unclaimed =
+            stored::homework::unclaimed(self.platform.work(), &self.homework.workbook, player);
         let mut record = Record::blank(player);
         record.work.solution = player.own_solution(self.tip().world());
         let is_done =

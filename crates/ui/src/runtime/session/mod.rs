@@ -28,12 +28,11 @@ mod commands;
 mod load;
 mod names;
 mod navigation;
-mod previous;
 mod rebuild;
 mod rescue;
 mod run;
 mod saver;
-mod slots;
+pub(crate) mod slots;
 mod storage;
 mod switch;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -13,7 +13,8 @@
 use super::archive::{Archive, ArchiveError, Reply, Request, Stop, id_of};
 use super::bank::{self, ENTRY_KEY};
 use super::slots::{self, Slot};
-use super::{SessionError, names, previous};
+use super::{SessionError, names};
+use crate::compat::stored::replacement;
 use crate::features::banks::Entry;
 use crate::model::command::BankId;
 use raftbank_bank::disk::journal::{Batch, recover};
@@ -67,7 +68,7 @@ fn lost_banks(journal: Vec<Batch>, storage: &dyn Disk) -> Result<Vec<JournalCopy
     // The journal of release 0.3.0 can hold several banks, even in the middle of a replacement.
     let mut disk = MemoryDisk::new();
     recover(journal, &mut disk)?;
-    previous::finish_replacement(&mut disk)?;
+    replacement::finish_replacement(&mut disk)?;
 
     let has_open = slots::has_bank(storage, Slot::Open);
     let open = slots::read(storage, Slot::Open)?;

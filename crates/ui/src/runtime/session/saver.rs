@@ -4,10 +4,10 @@
 
 use super::Access;
 use super::bank::{self, OpenError};
-use super::previous;
 use super::run::OpenRun;
 use super::slots::{self, ExchangeError, HEADROOM, STEP_KEY, Slot};
 use super::storage::Storage;
+use crate::compat::stored::replacement;
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::BankId;
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk, format};
@@ -164,7 +164,7 @@ impl Saver {
 /// Fails if a newer release has written the storage, or has begun a change that this one cannot end.
 fn check_format(disk: &dyn Disk) -> Result<(), OpenError> {
     let read = |key| disk.read(key).ok().flatten();
-    let is_known = |step: &str| slots::is_exchange(step) || previous::is_step(step);
+    let is_known = |step: &str| slots::is_exchange(step) || replacement::is_step(step);
     let has_unknown_step = read(STEP_KEY).is_some_and(|step| !is_known(&step));
     if format::is_newer(read(format::KEY).as_deref()) || has_unknown_step {
         Err(OpenError::NewerFormat)
@@ -175,7 +175,7 @@ fn check_format(disk: &dyn Disk) -> Result<(), OpenError> {
 
 /// Ends whatever change of the open bank was interrupted. Returns the bank to open again, if any.
 fn settle(disk: &mut dyn Disk) -> Result<Option<BankId>, DiskError> {
-    previous::finish_replacement(disk)?;
+    replacement::finish_replacement(disk)?;
     slots::discard_interrupted(disk)
 }
 

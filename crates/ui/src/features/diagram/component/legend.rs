@@ -1,20 +1,14 @@
 //! Renders the diagram's symbols, for *Help* and the Links view.
 
-use crate::features::diagram::controls::Controls;
 use crate::features::diagram::symbols::Sign;
-use crate::model::command::Command;
 use crate::widgets::entry::{EntryState, entry, term_tint};
 use yew::prelude::*;
+
+pub use crate::compat::kept::component::legend as view;
 
 /// Renders every symbol with its meaning.
 pub fn all() -> Html {
     html! { <ul class={classes!("legend-list", term_tint(1))}>{ block_line() }{ entry_line() }<>{ for Sign::ALL.iter().map(line) }</></ul> }
-}
-
-/// Forwards to [`all`], with the signature that earlier releases had.
-#[doc(hidden)]
-pub fn view(_controls: &Controls, _send: &Callback<Command>) -> Html {
-    all()
 }
 
 fn block_line() -> Html {

@@ -1,6 +1,7 @@
 //! The text in the lesson editor, and the visitor's other lessons.
 
 use super::TEMPLATE;
+use crate::compat::stored;
 use crate::model::drafts::{Drafts, Format};
 use crate::platform::work::WorkStore;
 use std::rc::Rc;
@@ -12,13 +13,8 @@ impl Format for Lessons {
     const EARLIER_KEY: &str = "raftbank-draft-earlier";
     const TEMPLATE: &str = TEMPLATE;
 
-    /// Reads the keys of release 0.5.0, which has one for each text, oldest first.
     fn former_texts(store: &dyn WorkStore) -> Vec<String> {
-        const OLDEST_KEY: &str = "raftbank-draft-before";
-        let later = (2..).map_while(|number| store.get(&format!("{OLDEST_KEY}-{number}")));
-        let mut texts: Vec<String> = store.get(OLDEST_KEY).into_iter().chain(later).collect();
-        texts.reverse();
-        texts
+        stored::lesson_drafts(store)
     }
 }
 

@@ -4,7 +4,7 @@
 //! [`STEP_KEY`]. Each step can be repeated. Where 0.3.0 would have deleted a whole bank, it moves
 //! to [`Slot::Older`] here. The session then archives every bank that is not the open one.
 
-use super::slots::{self, STEP_KEY, Slot};
+use crate::runtime::session::slots::{self, STEP_KEY, Slot};
 use raftbank_bank::disk::layout::Key;
 use raftbank_bank::disk::{Disk, DiskError};
 

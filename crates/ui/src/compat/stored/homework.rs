@@ -3,7 +3,7 @@
 //! They kept an answer under its step and the fingerprint of its lesson's questions, without the
 //! lesson. Only 0.5.0 recorded which lesson has these questions, and only once it was finished.
 
-use super::workbook::{Record, Workbook};
+use crate::features::hand_in::workbook::{Record, Workbook};
 use crate::features::learn::progress::Progress;
 use crate::features::lesson::player::LessonPlayer;
 use crate::platform::work::WorkStore;
@@ -11,13 +11,13 @@ use raftbank_bank::base::Revision;
 use raftbank_engine::scenario::{FirstAnswer, LessonSource, LessonWork, Submission, library};
 
 /// The key of the answers. Each is a line such as `3fa04c1d 2 1`, or `3fa04c1d 2 skipped`.
-pub(super) const ANSWERS_KEY: &str = "raftbank-answers";
+pub(crate) const ANSWERS_KEY: &str = "raftbank-answers";
 
 /// The key of the finished lessons, oldest first. `docs/formats.md` lists the fields of a line.
-pub(super) const FINISHED_KEY: &str = "raftbank-homework";
+pub(crate) const FINISHED_KEY: &str = "raftbank-homework";
 
 /// Returns the finished lessons, newest first, and the lessons of the course that were begun.
-pub(super) fn records(store: &dyn WorkStore) -> Vec<Record> {
+pub(crate) fn records(store: &dyn WorkStore) -> Vec<Record> {
     let answers = Answers::load(store);
     let finished = store.get(FINISHED_KEY).unwrap_or_default();
     let progress = Progress::load(store);
