@@ -165,8 +165,8 @@ pub struct Emphasis {
 
 impl Emphasis {
     /// Whether an endpoint is dimmed, because only others are highlighted.
-    pub(crate) fn dims(&self, who: Endpoint) -> bool {
-        !self.lit.is_empty() && !self.lit.contains(&who)
+    pub(crate) fn dims(&self, endpoint: Endpoint) -> bool {
+        !self.lit.is_empty() && !self.lit.contains(&endpoint)
     }
 }
 

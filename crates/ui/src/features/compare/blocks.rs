@@ -4,7 +4,7 @@
 //! both rules, and a `protocol` of `None` means Raft.
 
 use super::Moment;
-use super::card::{GridCard, Look, PaymentLine};
+use super::card::{CardStyle, GridCard, PaymentLine};
 use crate::model::queries::refusals;
 use crate::widgets::Glyph;
 use raftbank_bank::base::{Index, Time};
@@ -14,9 +14,9 @@ use raftbank_text::count;
 /// Builds the card of a block in the chain that ends with `tip`.
 pub(super) fn card(moment: &Moment, number: BlockNumber, tip: BlockNumber) -> GridCard {
     let (record, mined) = (moment.record, moment.record.block(number));
-    let (look, status) = state(moment, number, tip == moment.main);
+    let (style, status) = state(moment, number, tip == moment.main);
     let term = if moment.protocol.is_none() { mined.block.term().0 } else { 0 };
-    let card = GridCard { status, look, term, ..GridCard::default() };
+    let card = GridCard { status, style, term, ..GridCard::default() };
 
     // Of several payments, show the one that was reversed.
     let reversed = if tip == moment.main { None } else { reversals_in(moment, mined).next() };
@@ -29,11 +29,11 @@ pub(super) fn card(moment: &Moment, number: BlockNumber, tip: BlockNumber) -> Gr
     let counts = match record.request(receipt.0.id) {
         Some(request) => is_confirmed_in(moment, request, number),
         // It was made before the run began.
-        None => matches!(look, Look::Main | Look::Committed),
+        None => matches!(style, CardStyle::Main | CardStyle::Committed),
     };
     let glyph = if reversed.is_some() {
         Glyph::Alert
-    } else if counts || look == Look::Committed {
+    } else if counts || style == CardStyle::Committed {
         Glyph::Paid
     } else {
         Glyph::Pending
@@ -43,34 +43,34 @@ pub(super) fn card(moment: &Moment, number: BlockNumber, tip: BlockNumber) -> Gr
     // A block's confirmations are itself and the blocks on top of it.
     let depth = record.block(tip).block.height().0 + 1 - mined.block.height().0;
     let confirmations = count(depth as usize, "confirmation");
-    let is_gone = look == Look::Discarded || reversed.is_some();
-    let remark = match (refusals::of_outcome(receipt.1), moment.protocol, look) {
+    let is_gone = style == CardStyle::Discarded || reversed.is_some();
+    let remark = match (refusals::of_outcome(receipt.1), moment.protocol, style) {
         (Some(reason), ..) => reason.to_owned(),
-        (None, None, Look::Discarded) if reversed.is_none() => "never committed".to_owned(),
+        (None, None, CardStyle::Discarded) if reversed.is_none() => "never committed".to_owned(),
         (None, Some(Protocol::LongestChain), _) if is_gone => format!("had {confirmations}"),
         (None, Some(Protocol::LongestChain), _) => confirmations,
         _ => String::new(),
     };
     let card = GridCard { payment: Some(payment), remark, ..card };
     match reversed {
-        Some(_) => GridCard { look: Look::Reversed, status: "reversed".to_owned(), ..card },
+        Some(_) => GridCard { style: CardStyle::Reversed, status: "reversed".to_owned(), ..card },
         None => card,
     }
 }
 
 /// Returns a block's look, and its state in words.
-fn state(moment: &Moment, number: BlockNumber, is_main: bool) -> (Look, String) {
+fn state(moment: &Moment, number: BlockNumber, is_main: bool) -> (CardStyle, String) {
     let (record, holders) = (moment.record, moment.holders(number).count());
     let copies = || format!("on {holders} of {}", record.servers(moment.at).count());
     match moment.protocol {
         None if record.is_ancestor(number, record.best(moment.at).tip) => {
-            (Look::Committed, "committed".to_owned())
+            (CardStyle::Committed, "committed".to_owned())
         }
-        _ if holders == 0 => (Look::Discarded, "discarded".to_owned()),
-        Some(Protocol::LongestChain) if is_main => (Look::Main, String::new()),
-        Some(Protocol::LongestChain) => (Look::Undecided, String::new()),
-        Some(_) if is_main => (Look::Main, copies()),
-        _ => (Look::Undecided, copies()),
+        _ if holders == 0 => (CardStyle::Discarded, "discarded".to_owned()),
+        Some(Protocol::LongestChain) if is_main => (CardStyle::Main, String::new()),
+        Some(Protocol::LongestChain) => (CardStyle::Undecided, String::new()),
+        Some(_) if is_main => (CardStyle::Main, copies()),
+        _ => (CardStyle::Undecided, copies()),
     }
 }
 

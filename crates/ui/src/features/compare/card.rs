@@ -10,7 +10,7 @@ use raftbank_bank::base::AccountId;
 pub(crate) struct GridCard {
     /// The words at the right of the header.
     pub status: String,
-    pub look: Look,
+    pub style: CardStyle,
     /// The Raft term that tints the card, or 0.
     pub term: u64,
     pub payment: Option<PaymentLine>,
@@ -19,7 +19,7 @@ pub(crate) struct GridCard {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Look {
+pub(crate) enum CardStyle {
     /// A block of the main chain, under a rule other than Raft.
     #[default]
     Main,

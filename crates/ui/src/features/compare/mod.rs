@@ -5,7 +5,7 @@
 //! moment that is shown.
 //!
 //! Each side has a chain with one branch above it (`fork`, `partition`, `branch`, `blocks`,
-//! [`grid`]), its totals, and its accounts (`clients`). The sidebar has a headline (`story`) and
+//! [`grid`]), its totals, and its accounts (`clients`). The sidebar has a headline (`explanation`) and
 //! its small print (`caveats`).
 
 mod blocks;
@@ -15,12 +15,12 @@ mod caveats;
 mod clients;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+mod explanation;
 mod fork;
 pub(crate) mod grid;
 mod options;
 mod partition;
 pub(crate) mod steps;
-mod story;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(super) mod tests;
 
@@ -32,6 +32,7 @@ use crate::model::queries::actions::{Remedy, remedy};
 use crate::model::queries::{groups, members, votes_needed};
 use crate::text::prose::number;
 use clients::Account;
+use explanation::Explanation;
 use fork::Fork;
 use grid::Grid;
 use partition::Partitions;
@@ -39,7 +40,6 @@ use raftbank_bank::base::{ServerId, Time};
 use raftbank_nakamoto::{BlockNumber, Comparison, Power, Protocol, Record};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::count;
-use story::Story;
 
 /// The view model of Compare.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,7 +69,7 @@ pub(crate) enum Content {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Compared {
     pub(crate) sides: [Side; 2],
-    story: Story,
+    explanation: Explanation,
     /// The state of Raft's cluster, and the buttons that bring its servers back.
     cluster: String,
     remedies: Vec<Remedy>,
@@ -120,7 +120,7 @@ impl Compared {
             .map(|(record, protocol)| Moment::new(record, at, protocol, &groups));
         let partitions = Partitions::of(comparison, at, &groups);
         let forks = moments.each_ref().map(|moment| Fork::of(moment, &partitions));
-        let story = Story::of(&moments, &forks, settings, world);
+        let explanation = Explanation::of(&moments, &forks, settings, world);
         let setting = branch::Setting {
             width,
             voters: members(world).voters().len(),
@@ -139,7 +139,7 @@ impl Compared {
         });
         Self {
             sides,
-            story,
+            explanation,
             cluster: Headline::of(world).now(),
             remedies: world.nodes().filter_map(|(id, _)| remedy(world, id)).collect(),
             caveats: caveats::caveats(comparison, run, at),
@@ -149,7 +149,7 @@ impl Compared {
 
     /// Returns the sentence that sums up the comparison.
     pub(crate) fn headline(&self) -> &str {
-        &self.story.headline
+        &self.explanation.headline
     }
 }
 

@@ -2,7 +2,7 @@
 
 mod forks;
 
-use super::card::Look;
+use super::card::CardStyle;
 use super::steps::STEPS;
 use super::*;
 use crate::testing::{act, end_of, fresh, run_ms, sample_random_run};
@@ -78,7 +78,7 @@ fn on_a_phone_the_reversed_payment_and_both_tips_are_in_view() {
     let run = play(Example::SHORT_DOUBLE_SPEND, STEPS[3].stop);
     let view = compared(&run, Settings::default(), NARROW);
     let [branch, main] = &view.sides[1].grid.rows;
-    assert_eq!(branch.cells[0].card.look, Look::Reversed);
+    assert_eq!(branch.cells[0].card.style, CardStyle::Reversed);
     assert_eq!([branch.cells.len(), main.cells.len()], [3, 6]);
     assert!(view.sides[1].accounts[1].has_lost && !view.sides[0].accounts[1].has_lost);
 }
@@ -111,7 +111,7 @@ fn the_released_double_spend_forks_and_is_reversed_after_the_heal() {
         "Bitcoin’s rule confirmed Alice’s 100 to Bob, then reversed it. Raft refused it."
     );
     let mut branch = healed.sides[1].grid.rows[0].cells.iter();
-    assert!(branch.any(|cell| cell.card.look == Look::Reversed), "the reversal is in view");
+    assert!(branch.any(|cell| cell.card.style == CardStyle::Reversed), "the reversal is in view");
     assert_eq!((balances(&healed.sides[1]), healed.caveats.len()), (vec!["0", "100", "200"], 0));
 }
 

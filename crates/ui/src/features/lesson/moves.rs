@@ -12,7 +12,7 @@ use raftbank_sim::sim::{Action, ActionKind, Stamped};
 pub(crate) struct Move {
     pub at: Time,
     /// A description without a full stop.
-    pub says: String,
+    pub description: String,
 }
 
 /// Groups actions into moves. `servers` is the cluster's size.
@@ -27,7 +27,7 @@ pub(crate) fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
         while let Some(first) = rest.first() {
             let several = rejoin(rest, servers).or_else(|| both_ways(rest));
             let (length, description) = several.unwrap_or_else(|| (1, describe(first)));
-            moves.push(Move { at: together[0].at, says: description });
+            moves.push(Move { at: together[0].at, description });
             rest = &rest[length..];
         }
     }
@@ -90,7 +90,7 @@ mod tests {
         let action = |text| parse_action(text).unwrap();
         let stamp = |text| Stamped { at: Time::ZERO, after_steps: 0, action: action(text) };
         let actions: Vec<Stamped> = actions.split(", ").map(stamp).collect();
-        moves(&actions, servers).into_iter().map(|made| made.says).collect()
+        moves(&actions, servers).into_iter().map(|made| made.description).collect()
     }
 
     #[test]

@@ -81,7 +81,7 @@ fn of_step(player: &LessonPlayer, step: &Step) -> StepPage {
     StepPage {
         title: Title::new(Tone::Name, typeset(player.prepared().title())),
         headline: typeset(&step.sentence),
-        question: question.map(|question| ask(player, question)),
+        question: question.map(|question| with_options(player, question)),
         explanation: question
             .filter(|_| is_explained)
             .map(|question| explanation(question, player.chosen())),
@@ -103,13 +103,13 @@ pub(super) fn last_page(player: &LessonPlayer, tone: Tone, headline: String) -> 
 
 /// Returns the button that goes on. It is called Skip until the step is done.
 pub(super) fn next_or_skip(is_done: bool) -> FooterButton {
-    let (name, look) =
+    let (name, style) =
         if is_done { ("Next", ButtonStyle::Main) } else { ("Skip", ButtonStyle::Button) };
-    lesson_button(name, look, LessonCommand::Next)
+    lesson_button(name, style, LessonCommand::Next)
 }
 
 /// Returns a question's text and its answers. The right one is marked once the step has played.
-fn ask(player: &LessonPlayer, question: &Question) -> (String, Vec<AnswerOption>) {
+fn with_options(player: &LessonPlayer, question: &Question) -> (String, Vec<AnswerOption>) {
     let option = |(position, answer): (usize, &Answer)| AnswerOption {
         words: typeset(&answer.text),
         state: match player.phase() {
@@ -150,8 +150,8 @@ fn summary(player: &LessonPlayer) -> SummaryPage {
     let change = player.lesson().and_then(super::change::suggestion);
     let place = player.lesson().and_then(onward::place).unwrap_or_default();
     // A page has one main button.
-    let look = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
-    let next = next_lesson_button(player).map(|button| FooterButton { look, ..button });
+    let style = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
+    let next = next_lesson_button(player).map(|button| FooterButton { look: style, ..button });
     SummaryPage {
         rule,
         offer,
@@ -185,8 +185,12 @@ pub(super) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> 
     Some(FooterButton::new(name, ButtonStyle::Main, Command::Lesson(lesson.name)))
 }
 
-pub(super) fn lesson_button(name: &str, look: ButtonStyle, command: LessonCommand) -> FooterButton {
-    FooterButton::new(name, look, Command::Story(command))
+pub(super) fn lesson_button(
+    name: &str,
+    style: ButtonStyle,
+    command: LessonCommand,
+) -> FooterButton {
+    FooterButton::new(name, style, Command::Story(command))
 }
 
 /// Returns the footer for a visitor who has left the lesson's script to experiment.

@@ -2,7 +2,7 @@
 
 use super::watch::Watch;
 use super::{CONFIRMATIONS, RaceOptions};
-use crate::features::compare::card::{GridCard, Look, PaymentLine};
+use crate::features::compare::card::{CardStyle, GridCard, PaymentLine};
 use crate::features::compare::grid::{Chains, Grid};
 use crate::widgets::Glyph;
 use raftbank_nakamoto::{Attack, AttackStage, BlockNumber};
@@ -63,22 +63,22 @@ fn card(watch: &Watch, number: BlockNumber, is_secret: bool, is_rival: bool) -> 
     let (attack, stage) = (&watch.attack, watch.attack.stage());
     let is_confirmed =
         attack.payment().is_some_and(|payment| payment.confirmed(attack.now()).is_some());
-    let (look, status, glyph) = match stage {
-        AttackStage::Succeeded if is_secret => (Look::Attacker, "published", Glyph::Paid),
-        AttackStage::Succeeded if is_rival => (Look::Discarded, "discarded", Glyph::Alert),
-        AttackStage::Published if is_secret => (Look::Attacker, "published", Glyph::Pending),
-        AttackStage::Failed if is_secret => (Look::Discarded, "given up", Glyph::Pending),
-        _ if is_secret => (Look::Attacker, "secret", Glyph::Pending),
-        _ => (Look::Main, "", if is_confirmed { Glyph::Paid } else { Glyph::Pending }),
+    let (style, status, glyph) = match stage {
+        AttackStage::Succeeded if is_secret => (CardStyle::Attacker, "published", Glyph::Paid),
+        AttackStage::Succeeded if is_rival => (CardStyle::Discarded, "discarded", Glyph::Alert),
+        AttackStage::Published if is_secret => (CardStyle::Attacker, "published", Glyph::Pending),
+        AttackStage::Failed if is_secret => (CardStyle::Discarded, "given up", Glyph::Pending),
+        _ if is_secret => (CardStyle::Attacker, "secret", Glyph::Pending),
+        _ => (CardStyle::Main, "", if is_confirmed { Glyph::Paid } else { Glyph::Pending }),
     };
     // An attack has only Alice's two payments, one on each branch, so a block has 0 others.
     let receipt = attack.record().block(number).block.receipts().next();
     let payment = receipt.map(|receipt| PaymentLine::new(receipt, glyph, 0));
-    let (look, status) = match &payment {
-        Some(payment) if payment.glyph == Glyph::Alert => (Look::Reversed, "reversed"),
-        _ => (look, status),
+    let (style, status) = match &payment {
+        Some(payment) if payment.glyph == Glyph::Alert => (CardStyle::Reversed, "reversed"),
+        _ => (style, status),
     };
-    GridCard { status: status.to_owned(), look, payment, ..GridCard::default() }
+    GridCard { status: status.to_owned(), style, payment, ..GridCard::default() }
 }
 
 /// Says how far Bob is with his confirmations. `public` holds the public branch, newest block first.

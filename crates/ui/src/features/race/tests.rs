@@ -3,7 +3,7 @@
 use super::branches::RaceView;
 use super::watch::Watch;
 use super::*;
-use crate::features::compare::card::Look;
+use crate::features::compare::card::CardStyle;
 use crate::features::compare::tests::check_grid;
 use raftbank_bank::base::Span;
 use raftbank_nakamoto::AttackStage;
@@ -28,7 +28,7 @@ fn both_tips_are_in_view_from_the_block_in_advance_to_the_outcome() {
         }
         let end = RaceView::of(&watch, WIDTH);
         let is_reversed =
-            end.grid.rows[1].cells.iter().any(|cell| cell.card.look == Look::Reversed);
+            end.grid.rows[1].cells.iter().any(|cell| cell.card.style == CardStyle::Reversed);
         assert_eq!(end.headline.contains("was reversed"), is_reversed, "{}", end.headline);
         outcomes.push(is_reversed);
     }

@@ -32,7 +32,7 @@ pub(crate) fn panel(view: &View, now: Time, send: &Callback<Command>) -> Html {
                 }
                 <p class="barred">{ &view.note }</p>
             </div>
-            { footer(&view.foot, send) }
+            { footer(&view.footer, send) }
         </>
     }
 }

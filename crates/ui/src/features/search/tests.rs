@@ -26,7 +26,7 @@ fn view_of(search: &mut Search, tab: SearchTab) -> Rc<View> {
 }
 
 fn button_names(view: &View) -> Vec<&str> {
-    view.foot.ways.iter().map(|way| way.name.as_str()).collect()
+    view.footer.ways.iter().map(|way| way.name.as_str()).collect()
 }
 
 fn with_leader(config: Config) -> (Simulation, String) {

@@ -31,7 +31,7 @@ pub(crate) struct View {
     pub violation: Option<Step>,
     /// Fine print at the bottom.
     pub note: String,
-    pub foot: Footer,
+    pub footer: Footer,
 }
 
 /// A progress bar with its label.
@@ -49,7 +49,7 @@ impl Search {
         let view = self.view_with_rules(|rule| Command::Rules(rules.with(rule)));
         let again = button("Search again", ButtonStyle::Main, SearchCommand::Start);
         let cancel = button("Cancel", ButtonStyle::Button, SearchCommand::Close);
-        let foot = if self.status.is_running() {
+        let footer = if self.status.is_running() {
             Footer::new("Your own run stays as it is.", vec![cancel])
         } else {
             Footer::new("", vec![again])
@@ -100,7 +100,7 @@ impl Search {
                 (headline, None, text.to_owned(), String::new())
             }
         };
-        View { headline, meter, text, note, foot, ..view }
+        View { headline, meter, text, note, footer, ..view }
     }
 
     fn meter(&self, tried: u64) -> Meter {
@@ -171,7 +171,7 @@ impl Search {
             steps: steps(history, actions, &vec![Ok(()); actions.len()]),
             violation: violation.map(violation_step),
             note,
-            foot: Footer::new("", buttons),
+            footer: Footer::new("", buttons),
             ..view
         }
     }
@@ -207,9 +207,9 @@ impl Search {
             button("Search again", ButtonStyle::Button, SearchCommand::Start),
             button("Watch it", ButtonStyle::Main, SearchCommand::Watch),
         ];
-        let foot = Footer::new("", buttons);
+        let footer = Footer::new("", buttons);
         let violation = violation.map(violation_step);
-        View { headline, heading, steps, violation, note, foot, ..View::default() }
+        View { headline, heading, steps, violation, note, footer, ..View::default() }
     }
 }
 
@@ -231,6 +231,6 @@ fn violation_step(violation: &Violation) -> Step {
     Step { at: *at, title: "An invariant is violated".to_owned(), about, is_skipped: false }
 }
 
-fn button(name: &str, look: ButtonStyle, command: SearchCommand) -> FooterButton {
-    FooterButton { name: name.to_owned(), look, command: Command::Search(command) }
+fn button(name: &str, style: ButtonStyle, command: SearchCommand) -> FooterButton {
+    FooterButton::new(name, style, Command::Search(command))
 }

@@ -331,11 +331,11 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
 }
 
 /// Renders a non-interactive preview of what recipients will see.
-/// `film` is the timeline's track.
-pub fn preview(share: &Share, film: &Track, send: &Callback<Command>) -> Html {
+/// `track` is the timeline's track.
+pub fn preview(share: &Share, track: &Track, send: &Callback<Command>) -> Html {
     let Some(preview) = &share.preview else { return Html::default() };
     let lines = html! { <p class="placeholder-text"><i></i><i></i><i></i></p> };
-    let page = page(preview, share, film, send);
+    let page = page(preview, share, track, send);
     let page = match share.options.form {
         Form::Embed => html! { <div class="article">{ lines.clone() }{ page }{ lines }</div> },
         _ => page,
@@ -343,7 +343,7 @@ pub fn preview(share: &Share, film: &Track, send: &Callback<Command>) -> Html {
     html! { <div class="showing"><h2>{ &preview.title }</h2>{ page }</div> }
 }
 
-fn page(preview: &Preview, share: &Share, film: &Track, send: &Callback<Command>) -> Html {
+fn page(preview: &Preview, share: &Share, track: &Track, send: &Callback<Command>) -> Html {
     let sidebar_width = preview.story.as_ref().map_or(0, |(_, width)| *width);
     let size = format!(
         "width:{}px;height:{}px;grid-template-columns:minmax(0,1fr) {sidebar_width}px",
@@ -362,7 +362,7 @@ fn page(preview: &Preview, share: &Share, film: &Track, send: &Callback<Command>
                 <div class="preview-sidebar"><NarrationView {narration} {send} /></div>
             }
             if preview.has_clock {
-                <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView film={film.clone()} send={send.reform(Command::from)} /></div>
+                <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView film={track.clone()} send={send.reform(Command::from)} /></div>
             }
         </div>
     }

@@ -201,12 +201,12 @@ impl Share {
 
     /// Adapts the panel to share a lesson.
     pub fn in_lesson(mut self, lesson: LessonShare) -> Self {
-        let who = if lesson.is_challenge { "Challenge" } else { "Lesson" };
+        let title = if lesson.is_challenge { "Challenge" } else { "Lesson" };
         self.lesson = Some(lesson);
         if self.options.form != Form::File
-            && let Some(Preview { story: Some((narration, _)), .. }) = &mut self.preview
+            && let Some(Preview { story: Some((cover, _)), .. }) = &mut self.preview
         {
-            Rc::make_mut(narration).who = who.to_owned();
+            Rc::make_mut(cover).who = title.to_owned();
         }
         self
     }

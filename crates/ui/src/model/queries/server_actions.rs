@@ -211,9 +211,9 @@ fn leadership(world: &World, server: &Server) -> Option<(Verb, Action)> {
     let hand_to = |to: ServerId| Action::TransferLeadership { to };
     if server.raft().role() != Role::Leader {
         let lead = (Verb::TakeLead, hand_to(id));
-        let ask = (Verb::StartElection, Action::Nudge { server: id });
-        let may_ask = server.raft().membership().is_voter(id);
-        return if leader(world).is_some() { Some(lead) } else { may_ask.then_some(ask) };
+        let campaign = (Verb::StartElection, Action::Nudge { server: id });
+        let is_voter = server.raft().membership().is_voter(id);
+        return if leader(world).is_some() { Some(lead) } else { is_voter.then_some(campaign) };
     }
 
     // A leader hands over to the reachable voter whose log matches its own furthest.

@@ -119,12 +119,12 @@ impl Driver {
         Source { end, from: viewed.looks_back().then_some(stamp) }
     }
 
-    pub(super) fn share_view(&self, says: &str) -> Option<Rc<Share>> {
+    pub(super) fn share_view(&self, headline: &str) -> Option<Rc<Share>> {
         let sharing = self.sharing.as_ref()?;
         let state = &self.controller.screen.state;
         let pane = (state.form == screen_size::ScreenSize::Wide).then_some(state.look.pane);
         let branches = self.controller.branches();
-        let share = Share::of(&sharing.options, sharing.link.clone(), branches, says, pane);
+        let share = Share::of(&sharing.options, sharing.link.clone(), branches, headline, pane);
         let share = Share { is_copied: sharing.is_copied, ..share };
         Some(Rc::new(match self.lesson_share() {
             Some(lesson) => share.in_lesson(lesson),

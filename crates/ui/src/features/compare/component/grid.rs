@@ -1,7 +1,7 @@
 //! Renders a [`Grid`], the picture of a chain with a branch above it. Its cards use the CSS classes
 //! of the blockchain strip's.
 
-use crate::features::compare::card::{Look, PaymentLine};
+use crate::features::compare::card::{CardStyle, PaymentLine};
 use crate::features::compare::grid::{Cell, Column, Detail, Grid, Group, Row, ServerMark};
 use crate::model::queries::term_tint;
 use crate::text::decimal::hundredths;
@@ -87,12 +87,12 @@ fn row(position: usize, row: &Row, columns: &[Column], fork: usize) -> Html {
 /// Renders a card at its place in the grid, with as much of its header as its column has room for.
 fn view_cell(cell: &Cell, column: &Column, row: usize, line: usize) -> Html {
     let card = &cell.card;
-    let look = match card.look {
-        Look::Main | Look::Committed => "is-committed",
-        Look::Undecided => "is-pending",
-        Look::Discarded => "is-overwritten",
-        Look::Reversed => "is-reversed",
-        Look::Attacker => "is-secret",
+    let style = match card.style {
+        CardStyle::Main | CardStyle::Committed => "is-committed",
+        CardStyle::Undecided => "is-pending",
+        CardStyle::Discarded => "is-overwritten",
+        CardStyle::Reversed => "is-reversed",
+        CardStyle::Attacker => "is-secret",
     };
     let link = cell.parent_row.map(|parent| if parent == row { "from-left" } else { "from-below" });
     let numbers = cell.title.split_once(' ').filter(|_| column.detail != Detail::Elided);
@@ -100,14 +100,14 @@ fn view_cell(cell: &Cell, column: &Column, row: usize, line: usize) -> Html {
     let is_full = column.detail == Detail::Full;
     let has_title = is_full || column.detail == Detail::Title;
     let class =
-        classes!("block-card", term_tint(card.term), look, link, (!has_title).then_some("brief"));
+        classes!("block-card", term_tint(card.term), style, link, (!has_title).then_some("brief"));
     let style = format!("grid-area:{line}/{};--link:{}", cell.column + 1, length(column.gap));
     html! {
         <div key={cell.first} {class} ~style={style} role="img" aria-label={card.name(&cell.title)} title={card.name(&cell.title)}>
             <p class="block-head">
                 <b>{ if has_title { cell.title.clone() } else { numbers.to_owned() } }</b>
                 if is_full && !card.status.is_empty() {
-                    <em>{ for (card.look == Look::Committed).then(|| Glyph::Committed.view()) }{ &card.status }</em>
+                    <em>{ for (card.style == CardStyle::Committed).then(|| Glyph::Committed.view()) }{ &card.status }</em>
                 }
             </p>
             <div class="block-lines">{ body(cell, column) }</div>

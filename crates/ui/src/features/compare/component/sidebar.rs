@@ -35,7 +35,7 @@ pub(crate) fn CompareSidebar(Props { view, send }: &Props) -> Html {
                 <button class="why" aria-expanded={explains.to_string()} onclick={toggle}>{ "Why?" }</button>
             </h1>
             if *explains {
-                <div class="reasons">for text in &compared.story.why { <p>{ text }</p> }</div>
+                <div class="reasons">for text in &compared.explanation.why { <p>{ text }</p> }</div>
             }
             if let Some(violation) = &compared.violation {
                 <p class="notice" role="alert">{ violation }</p>

@@ -1,7 +1,7 @@
 //! Tests of which fork is drawn, of its labels, and of the totals and the headline beside it.
 
 use super::{NARROW, WIDE, check_grid, compared};
-use crate::features::compare::card::Look;
+use crate::features::compare::card::CardStyle;
 use crate::features::compare::{Compared, Side};
 use crate::model::queries::groups;
 use crate::testing::{act, at, new_simulation, run_ms, sample_random_run};
@@ -16,7 +16,7 @@ fn labels(side: &Side) -> [&str; 2] {
 
 fn shows_reversal(side: &Side) -> bool {
     let mut cards = side.grid.rows[0].cells.iter().map(|cell| &cell.card);
-    cards.any(|card| card.look == Look::Reversed && card.payment.is_some())
+    cards.any(|card| card.style == CardStyle::Reversed && card.payment.is_some())
 }
 
 /// Checks both sides against the summaries that `raftbank compare` prints, on a laptop and on a

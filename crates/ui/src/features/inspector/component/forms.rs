@@ -11,14 +11,14 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct DirectionProps {
-    pub way: Direction,
+    pub direction: Direction,
     pub send: Callback<Command>,
 }
 
 /// One direction of a link: its delay, its loss, and whether it is cut.
 #[component]
 pub(crate) fn DirectionForm(props: &DirectionProps) -> Html {
-    let Direction { from, to, is_cut, is_apart, settings, is_best } = props.way;
+    let Direction { from, to, is_cut, is_apart, settings, is_best } = props.direction;
     // The three texts that are typed but not yet applied, and their validation error.
     let draft = use_state(|| None::<([String; 3], Option<String>)>);
     let (texts, problem) = (*draft).clone().unwrap_or_else(|| {

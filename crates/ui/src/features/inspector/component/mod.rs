@@ -91,8 +91,8 @@ pub fn InspectorView(props: &Props) -> Html {
                 <h2>{ "What happens next" }</h2>
                 <p class="next">{ next }</p>
             }
-            <>{ for inspector.directions.iter().map(|way| html! {
-                <DirectionForm key={format!("{} {}", way.from, way.to)} way={*way} {send} />
+            <>{ for inspector.directions.iter().map(|direction| html! {
+                <DirectionForm key={format!("{} {}", direction.from, direction.to)} direction={*direction} {send} />
             }) }</>
             if !is_server { { actions() } }
             { sections::latency(inspector) }

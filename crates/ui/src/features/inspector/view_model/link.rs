@@ -18,8 +18,9 @@ pub(crate) fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
     let is_apart = there.is_apart || back.is_apart;
     let cuts = [there, back].iter().filter(|direction| direction.is_cut).count();
     // A direction's own Restore button is the primary one if that cut is all that blocks the link.
-    let is_only_cut = |way: Direction| way.is_cut && !is_apart && cuts == 1;
-    let directions = [there, back].map(|way| Direction { is_best: is_only_cut(way), ..way });
+    let is_only_cut = |direction: Direction| direction.is_cut && !is_apart && cuts == 1;
+    let directions =
+        [there, back].map(|direction| Direction { is_best: is_only_cut(direction), ..direction });
     let explanation = explain(world, [one, other], [there, back]);
     Inspector {
         deeds: buttons(world, directions),
@@ -131,7 +132,9 @@ fn buttons(world: &World, directions: [Direction; 2]) -> Vec<ActionButton> {
     let like_others = of(|_| true, |from, to| Action::Link { from, to, settings: None });
     let is_apart = directions.iter().any(|direction| direction.is_apart);
     let channel = world.channel();
-    let has_own = directions.iter().any(|way| channel.own_settings(way.from, way.to).is_some());
+    let has_own = directions
+        .iter()
+        .any(|direction| channel.own_settings(direction.from, direction.to).is_some());
 
     // Under a partition, restoring the link alone changes nothing, so healing is the primary
     // action.

@@ -152,7 +152,7 @@ fn won(
 
 /// Formats moves as a list under a heading.
 pub(super) fn listed(heading: &'static str, moves: &[Move]) -> Option<MoveList> {
-    let row = |made: &Move| (short_time(made.at), typeset(&made.says));
+    let row = |made: &Move| (short_time(made.at), typeset(&made.description));
     let mut rows: Vec<_> = moves.iter().take(MOVES_MAX).map(row).collect();
     if moves.len() > MOVES_MAX {
         let rest = count_in_words(moves.len() - MOVES_MAX, "more move");

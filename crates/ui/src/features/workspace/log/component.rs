@@ -14,9 +14,11 @@ use yew::prelude::*;
 /// Renders the view around its `lines`, which the caller memoises.
 pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let query = &log.query;
-    let ask = |edit| Command::Dock(WorkspaceCommand::Query(edit));
-    let oninput = send.reform(move |event: InputEvent| ask(QueryEdit::Text(value_of(&event))));
-    let (everything, older) = (ask(QueryEdit::ToggleEverything), ask(QueryEdit::AddPage));
+    let command_for = |edit| Command::Dock(WorkspaceCommand::Query(edit));
+    let oninput =
+        send.reform(move |event: InputEvent| command_for(QueryEdit::Text(value_of(&event))));
+    let (everything, older) =
+        (command_for(QueryEdit::ToggleEverything), command_for(QueryEdit::AddPage));
     // Use one listener for the whole list, because lines are added and removed constantly.
     let onclick = on(send.clone(), move |send, event: MouseEvent| {
         let event = browser::closest_value(&event, "button");

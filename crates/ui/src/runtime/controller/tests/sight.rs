@@ -82,7 +82,7 @@ impl View {
                 self.offer("Leave", Command::Return);
             }
             Sidebar::Search(view) => {
-                self.offer_all(&view.foot.ways);
+                self.offer_all(&view.footer.ways);
                 self.offer("Close", Command::Search(SearchCommand::Close));
             }
             Sidebar::Ending(_) => self.offer("Keep playing", Command::Select(None)),

@@ -20,13 +20,13 @@ const NO_ORDER: &str = "Without consensus, nothing makes the servers execute the
     answers from its own ledger, and no server ever takes anything back.";
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Story {
+pub(super) struct Explanation {
     pub headline: String,
     /// The paragraphs behind "Why?".
     pub why: Vec<String>,
 }
 
-impl Story {
+impl Explanation {
     /// Tells the most striking thing: reversals, else conflicting balances, else the end of a
     /// partition's fork, else the progress of the latest payment, or under load that of all payments.
     pub(super) fn of(
@@ -51,18 +51,18 @@ impl Story {
             .or_else(|| reversal(other, raft, since))
             .or_else(|| conflict(other))
             .or_else(|| healed(moments, &forks[1], since, settings).filter(|_| !has_load));
-        let mut story = news.unwrap_or_else(|| {
+        let mut explanation = news.unwrap_or_else(|| {
             let headline = if has_load { totals(moments) } else { progress(moments, settings) };
             Self { headline, why: Vec::new() }
         });
         let is_mined = settings.protocol() == Protocol::LongestChain;
-        story.why.push(if is_mined { TRADE_OFF } else { NO_ORDER }.to_owned());
-        story
+        explanation.why.push(if is_mined { TRADE_OFF } else { NO_ORDER }.to_owned());
+        explanation
     }
 }
 
 /// Tells of a side's reversals, unless the latest came before `since`.
-fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
+fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Explanation> {
     let (at, payment) = (side.record.reversed_payments(side.at))
         .filter_map(|payment| Some((reversals_of(payment, side.at).last()?.0, payment)))
         .max_by_key(|(at, _)| *at)
@@ -96,7 +96,7 @@ fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
     let why =
         format!("{example}The payer was told at {confirmed}. By {reversed}, {cause}. {afterwards}");
     let why = [why].into_iter().chain(paid_again(side)).collect();
-    Some(Story { headline, why })
+    Some(Explanation { headline, why })
 }
 
 /// Contrasts a side's only reversal with what the other side did with the same payment.
@@ -146,7 +146,12 @@ fn paid_again(side: &Moment) -> Option<String> {
 }
 
 /// Tells how a partition's fork ended without a reversal, unless that was before `since`.
-fn healed(moments: &[Moment; 2], fork: &Fork, since: Time, settings: Settings) -> Option<Story> {
+fn healed(
+    moments: &[Moment; 2],
+    fork: &Fork,
+    since: Time,
+    settings: Settings,
+) -> Option<Explanation> {
     let [losers, _] = fork.sides.as_ref()?.groups;
     if fork.reversal.is_some() || fork.lost_at? < since {
         return None;
@@ -162,7 +167,7 @@ fn healed(moments: &[Moment; 2], fork: &Fork, since: Time, settings: Settings) -
     }
     let cause = "Both sides kept mining, and then the branch with the most work won. Only a payment \
         that the other branch alone had confirmed would have been reversed.";
-    Some(Story { headline, why: vec![cause.to_owned()] })
+    Some(Explanation { headline, why: vec![cause.to_owned()] })
 }
 
 /// Tells how many payments each side has made.
@@ -177,12 +182,12 @@ fn totals([raft, other]: &[Moment; 2]) -> String {
 }
 
 /// Tells of an account whose balance differs between the running servers' chains.
-fn conflict(side: &Moment) -> Option<Story> {
+fn conflict(side: &Moment) -> Option<Explanation> {
     let mut accounts = side.record.best(side.at).balances.keys().copied().rev();
     let account = accounts.find(|account| clients::balances(side, *account).len() > 1)?;
     let balance = clients::balance(side, account);
     Some(match side.protocol {
-        Some(Protocol::LongestChain) => Story {
+        Some(Protocol::LongestChain) => Explanation {
             headline: format!("Under Bitcoin’s rule, the chain has forked. Depending on the server, {account} has {balance}."),
             why: vec![
                 "Each branch confirms its own payments. When the servers hear of each other’s blocks, they all keep the \
@@ -190,9 +195,9 @@ fn conflict(side: &Moment) -> Option<Story> {
                     .to_owned(),
             ],
         },
-        _ => Story {
+        _ => Explanation {
             headline: format!("Without consensus, the servers disagree: {account} has {balance}, depending on whom you ask."),
-            ..Story::default()
+            ..Explanation::default()
         },
     })
 }
