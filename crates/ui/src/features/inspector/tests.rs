@@ -261,3 +261,17 @@ fn untrue_of_request(world: &World, id: RequestId, inspector: &Inspector) -> Opt
     let clause = shares.collect::<Vec<_>>().join("; old members ");
     (copies.count != clause).then(|| format!("the copies are {clause}"))
 }
+
+#[test]
+fn a_cut_link_across_a_partition_still_offers_to_heal() {
+    for cuts in ["run 1ms", "cut S1 -> S2", "cut S1 -> S2; cut S2 -> S1"] {
+        let bank =
+            crate::testing::play(&format!("cluster servers=3; partition S1 | S2 S3; {cuts}"));
+        let mut state = UiState::default();
+        state.look.selection = Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap()));
+        let inspector = Inspector::of(bank.shown(), &state, &|_| None).unwrap();
+        let best = inspector.deeds.iter().find(|button| button.is_best).unwrap();
+        assert_eq!(best.does, [Command::Act(Action::Heal)], "{cuts}");
+        assert!(inspector.directions.iter().all(|direction| direction.is_apart), "{cuts}");
+    }
+}

@@ -6,7 +6,7 @@ use crate::text::link::ms;
 use crate::text::prose::number;
 use raftbank_bank::base::Endpoint;
 use raftbank_bank::base::random::{CERTAIN, Ppm};
-use raftbank_bank::channel::{DropReason, LinkSettings};
+use raftbank_bank::channel::LinkSettings;
 use raftbank_sim::sim::{Action, World};
 
 pub(crate) fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
@@ -50,7 +50,7 @@ fn direction(world: &World, from: Endpoint, to: Endpoint) -> Direction {
         from,
         to,
         is_cut: channel.is_cut(from, to),
-        is_apart: channel.passes(from, to) == Err(DropReason::Partition),
+        is_apart: channel.groups().is_some_and(|groups| !groups.connect(from, to)),
         settings: channel.link(from, to),
         is_best: false,
     }
@@ -123,13 +123,13 @@ fn one_in(loss: Ppm) -> String {
 
 /// Returns the buttons that act on both directions at once.
 fn buttons(world: &World, directions: [Direction; 2]) -> Vec<ActionButton> {
-    let of = |is_match: fn(&Direction) -> bool, act: fn(Endpoint, Endpoint) -> Action| {
+    let actions = |is_match: fn(&Direction) -> bool, act: fn(Endpoint, Endpoint) -> Action| {
         let those = directions.iter().filter(|direction| is_match(direction));
         those.map(|direction| act(direction.from, direction.to)).collect::<Vec<_>>()
     };
-    let cut = of(|direction| !direction.is_cut, |from, to| Action::Cut { from, to });
-    let restore = of(|direction| direction.is_cut, |from, to| Action::Mend { from, to });
-    let like_others = of(|_| true, |from, to| Action::Link { from, to, settings: None });
+    let cut = actions(|direction| !direction.is_cut, |from, to| Action::Cut { from, to });
+    let restore = actions(|direction| direction.is_cut, |from, to| Action::Mend { from, to });
+    let like_others = actions(|_| true, |from, to| Action::Link { from, to, settings: None });
     let is_apart = directions.iter().any(|direction| direction.is_apart);
     let channel = world.channel();
     let has_own = directions
