@@ -1,7 +1,8 @@
 //! The settings of a run, with their defaults and validation.
 //!
-//! Validation reports every error at once, each with its field. [`Config::setup`] turns valid
-//! settings into what the servers share: the genesis block, the keys and the limits.
+//! Validation reports several errors at once, each with its field. The history is checked only once
+//! the opening balances are valid. [`Config::setup`] turns valid settings into what the servers
+//! share: the genesis block, the keys and the limits.
 
 use super::rule_fields;
 use raftbank_bank::bank::{Ledger, history};

@@ -1,8 +1,9 @@
 //! Faults of the swarm (randomized testing) that damage disks and repair them, in a quarter of the
-//! runs in which all safety rules are on.
+//! runs that have the default rules, with or without signatures.
 //!
 //! Only damage that a server can detect is drawn, since anything else may violate any invariant. It
-//! has its own random stream, so that a seed draws the same other faults with and without it.
+//! is chosen from a random stream of its own. Its waits and its clients come from the swarm's stream,
+//! so it changes a seed's later faults.
 //!
 //! A server that knows that it has lost blocks *abstains*: it does not campaign, and votes at most
 //! for a log that reaches its *vote threshold*. A probability such as `CERTAIN / 4` is one in four.
