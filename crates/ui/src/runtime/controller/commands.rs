@@ -17,6 +17,7 @@ use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::Query;
 use crate::platform::address::{CHANGE, GRADE, RACE, Tool};
+use crate::runtime::session::SessionCommand;
 
 /// The driver's next step after a command.
 pub(crate) enum Sequel {
@@ -139,21 +140,25 @@ impl Controller {
             Command::PlayLogs(start) => self.play_logs(*start),
             Command::Abandon => self.cancel_loading(),
             Command::Return => self.leave(was_racing),
-            Command::Reset { .. }
-            | Command::ResetWith(_)
-            | Command::Rules(_)
-            | Command::Undo
-            | Command::Adopt
-            | Command::StartAnew
-            | Command::KeepAgain
-            | Command::Banks(_) => self.execute_in_session(&command),
+            Command::Reset { seed } => self.execute_in_session(SessionCommand::StartAgain { seed }),
+            Command::ResetWith(config) => {
+                self.execute_in_session(SessionCommand::StartWith(config))
+            }
+            Command::Rules(rules) => self.execute_in_session(SessionCommand::Rules(rules)),
+            Command::Undo => self.execute_in_session(SessionCommand::Undo),
+            Command::Adopt => self.execute_in_session(SessionCommand::Adopt),
+            Command::StartAnew => self.execute_in_session(SessionCommand::StartFirstBank),
+            Command::KeepAgain => self.execute_in_session(SessionCommand::Save),
+            Command::Banks(command) => self.execute_in_session(SessionCommand::Banks(command)),
 
             // These belong to a panel, a tool, a lesson, Compare or *Find a failure*.
             Command::Show(Some(Panel::HandIn)) => self.open_hand_in(),
             Command::HandIn(command) => self.hand_in_command(command),
             Command::Show(panel) => {
                 self.show_panel(panel);
-                self.execute_in_session(&command);
+                if panel == Some(Panel::Banks) {
+                    self.execute_in_session(SessionCommand::List);
+                }
             }
             Command::OwnRaft => self.show_tool(Some(Tool::LogViewer)),
             Command::Grade => self.show_tool(Some(Tool::Grade(GRADE.into()))),

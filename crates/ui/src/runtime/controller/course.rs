@@ -6,7 +6,7 @@ use crate::features::lesson::player::Source;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::Command;
+use crate::runtime::session::SessionCommand;
 use raftbank_engine::scenario::library::{Entry, LIBRARY};
 use raftbank_engine::scenario::{Scenario, library, to_text};
 
@@ -111,7 +111,7 @@ impl Controller {
             | RunKind::Lesson(_)
             | RunKind::Sandbox(_) => {
                 self.cancel_loading();
-                self.execute_in_session(&Command::Return);
+                self.execute_in_session(SessionCommand::Return);
             }
         }
     }

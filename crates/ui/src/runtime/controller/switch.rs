@@ -6,8 +6,8 @@ use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::rest::Rest;
 use crate::features::timeline::start_time;
-use crate::model::command::Command;
 use crate::model::selection::Selection;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{LoadTicket, Session};
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::History;
@@ -45,8 +45,8 @@ impl Controller {
     }
 
     /// Passes a command to the session, and shows the error if it is refused.
-    pub(crate) fn execute_in_session(&mut self, command: &Command) {
-        match self.switch(|session| session.execute(command)) {
+    pub(crate) fn execute_in_session(&mut self, command: SessionCommand) {
+        match self.switch(|session| session.execute(&command)) {
             Ok(None) => {}
             Ok(Some(load)) => {
                 self.lessons.loading = None;

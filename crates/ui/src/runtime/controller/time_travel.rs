@@ -9,9 +9,10 @@
 
 use super::Controller;
 use super::frame::WORK_MS;
-use crate::model::command::{Command, Travel};
+use crate::model::command::Travel;
 use crate::model::holds::Owner;
 use crate::runtime::session::Seeking;
+use crate::runtime::session::SessionCommand;
 use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::{BranchId, Moment};
 use raftbank_sim::trace::EventId;
@@ -53,13 +54,18 @@ impl Controller {
             }
             Travel::View(id) | Travel::GoOn(id) => {
                 // Going on with the viewed branch stays at the same moment.
-                if travel != Travel::GoOn(id) || id != self.branches().viewed().id() {
+                let goes_on = travel == Travel::GoOn(id);
+                if !goes_on || id != self.branches().viewed().id() {
                     self.pause_bounded_playback();
                 }
-                self.execute_in_session(&Command::Travel(travel));
+                self.execute_in_session(if goes_on {
+                    SessionCommand::GoOn(id)
+                } else {
+                    SessionCommand::View(id)
+                });
                 self.on_branch_switch();
             }
-            Travel::Delete(_) => self.execute_in_session(&Command::Travel(travel)),
+            Travel::Delete(id) => self.execute_in_session(SessionCommand::Delete(id)),
         }
     }
 

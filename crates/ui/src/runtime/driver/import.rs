@@ -12,6 +12,7 @@ use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::platform::{address, browser, compression};
 use crate::runtime::controller::Start;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{LoadTicket, OpenMode};
 use raftbank_bank::base::quote;
 use raftbank_engine::scenario::{HandIn, Submission, SubmissionError};
@@ -140,8 +141,8 @@ impl Driver {
             // `open_run` reports its own errors, so the callback for its result has nothing to do.
             Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),
             Kind::Bank => {
-                let command = Command::Banks(BanksCommand::Import(text.to_owned()));
-                self.controller.execute_in_session(&command);
+                let command = SessionCommand::Banks(BanksCommand::Import(text.to_owned()));
+                self.controller.execute_in_session(command);
             }
             // A payment's receipt, a server's chain or its disk is only checked, and the sidebar
             // shows the result.

@@ -8,13 +8,30 @@ use crate::features::compare::CompareOptions;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::model::command::{BankId, BanksCommand, Command, Travel};
+use crate::model::command::{BankId, BanksCommand};
 use crate::model::queries::running;
-use crate::model::selection::Panel;
 use raftbank_bank::base::{Identity, Rules};
 use raftbank_bank::disk::{DiskError, MemoryDisk};
 use raftbank_sim::sim::history::{BranchError, BranchId};
 use raftbank_sim::sim::{Action, ActionKind, Config, Mirror, Run, RunError, World};
+
+/// A request to change which run is shown, or what is stored.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SessionCommand {
+    StartAgain { seed: u64 },
+    StartWith(Box<Config>),
+    StartFirstBank,
+    Rules(Rules),
+    Undo,
+    Adopt,
+    Return,
+    Save,
+    List,
+    Banks(BanksCommand),
+    View(BranchId),
+    GoOn(BranchId),
+    Delete(BranchId),
+}
 
 /// The effects of an action that the user must learn about.
 #[derive(Debug)]
@@ -26,37 +43,39 @@ pub(crate) struct Acted {
 }
 
 impl Session {
-    /// Executes a command, and returns the replay that it has started, if any. Ignores the commands
-    /// that concern only the screen or playback.
-    pub(crate) fn execute(&mut self, command: &Command) -> Result<Option<Load>, SessionError> {
+    /// Executes a command, and returns the replay that it has started, if any.
+    pub(crate) fn execute(
+        &mut self,
+        command: &SessionCommand,
+    ) -> Result<Option<Load>, SessionError> {
         match command {
             // A bank is never reset in place: a new one follows it.
-            Command::Reset { seed } => self.start_bank(self.run.config.clone(), *seed)?,
-            Command::ResetWith(config) => {
+            SessionCommand::StartAgain { seed } => {
+                self.start_bank(self.run.config.clone(), *seed)?
+            }
+            SessionCommand::StartWith(config) => {
                 self.start_bank((**config).clone(), self.run.branches.shown().world().seed())?;
             }
-            Command::StartAnew => {
+            SessionCommand::StartFirstBank => {
                 let run = Box::new(self.first_bank());
                 self.begin_switch(Target::Run(run), Change::Started);
             }
-            Command::Rules(rules) => return self.switch_rules(*rules),
-            Command::Undo => self.undo()?,
-            Command::Adopt => self.adopt()?,
+            SessionCommand::Rules(rules) => return self.switch_rules(*rules),
+            SessionCommand::Undo => self.undo()?,
+            SessionCommand::Adopt => self.adopt()?,
             // Taking a new ticket cancels whatever is loading.
-            Command::Return => {
+            SessionCommand::Return => {
                 self.begin_load();
                 self.close_imported();
             }
-            Command::Abandon => drop(self.begin_load()),
-            Command::KeepAgain => self.start(Job::Save),
-            Command::Show(Some(Panel::Banks)) => self.refresh_listing(),
-            Command::Banks(command) => self.execute_for_banks(command)?,
-            Command::Travel(Travel::View(id)) => self.run.branches.view(*id)?,
-            Command::Travel(Travel::GoOn(id)) => self.go_on_with(*id, Change::Kept)?,
-            Command::Travel(Travel::Delete(id)) => {
+            SessionCommand::Save => self.start(Job::Save),
+            SessionCommand::List => self.refresh_listing(),
+            SessionCommand::Banks(command) => self.execute_for_banks(command)?,
+            SessionCommand::View(id) => self.run.branches.view(*id)?,
+            SessionCommand::GoOn(id) => self.go_on_with(*id, Change::Kept)?,
+            SessionCommand::Delete(id) => {
                 self.undo = Some(Undo::Dropped(Box::new(self.run.branches.remove(*id)?)));
             }
-            _ => {}
         }
         Ok(None)
     }

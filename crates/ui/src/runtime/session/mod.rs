@@ -43,6 +43,7 @@ pub(crate) use archive::{ArchiveError, Reply, Request};
 pub(crate) use bank::OpenError;
 pub(crate) use bank_file::FileError;
 pub(crate) use banks::Output;
+pub(crate) use commands::SessionCommand;
 pub(crate) use load::{Load, OpenMode};
 pub(crate) use navigation::{LoadTicket, Place, Route};
 pub(crate) use rescue::rescue;

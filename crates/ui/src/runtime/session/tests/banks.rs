@@ -6,28 +6,29 @@ use super::browser::{
 };
 use crate::features::banks::{NameError, SaveStatus};
 use crate::features::sidebar::banner::Banner;
-use crate::model::command::{BankId, BanksCommand, Command, Travel};
+use crate::model::command::{BankId, BanksCommand};
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Output, Session, SessionError};
 use raftbank_bank::base::Rule;
 use raftbank_sim::sim::Config;
 
-fn switched(session: &Session, rule: Rule) -> Command {
+fn switched(session: &Session, rule: Rule) -> SessionCommand {
     let rules = session.run.branches.shown().world().config().rules;
-    Command::Rules(if rules.is_on(rule) { rules.without(rule) } else { rules.with(rule) })
+    SessionCommand::Rules(if rules.is_on(rule) { rules.without(rule) } else { rules.with(rule) })
 }
 
 #[test]
 fn starting_again_adds_a_bank_and_drops_only_unused_ones() {
     let (site, mut session) = used_bank();
     for seed in [7, 8, 9] {
-        site.send(&mut session, Command::Reset { seed });
+        site.send(&mut session, SessionCommand::StartAgain { seed });
     }
     assert_eq!(names(&session), ["Bank 2", "Bank 1"]);
     assert_eq!(stored_balances(&site), [100, 70]);
     let message = "A new bank has started. Your old bank is kept in Your banks.";
     assert_eq!(session.undo_message().as_deref(), Some(message));
 
-    site.send(&mut session, Command::Undo);
+    site.send(&mut session, SessionCommand::Undo);
     assert_eq!((balance(&session), session.status()), (70, SaveStatus::Saved));
     assert_eq!((stored_balances(&site), session.undo_message()), (vec![70], None));
 }
@@ -40,7 +41,7 @@ fn undo_returns_to_an_unused_bank_that_has_a_branch() {
     step_back(&mut session, 1);
     pay(&mut session, 5);
     site.send(&mut session, START_AGAIN);
-    site.send(&mut session, Command::Undo);
+    site.send(&mut session, SessionCommand::Undo);
     assert_eq!((balance(&session), stored_balances(&site)), (95, vec![100, 70]));
 }
 
@@ -72,7 +73,7 @@ fn a_rule_switch_adds_a_bank_that_works_or_is_refused() {
             let rules = small_config().rules;
             let rules = if is_signed { rules.with(Rule::Signatures) } else { rules };
             let config = Config { rules, compact_after, ..small_config() };
-            site.send(&mut session, Command::ResetWith(Box::new(config)));
+            site.send(&mut session, SessionCommand::StartWith(Box::new(config)));
             (0..6).for_each(|_| pay(&mut session, 1));
 
             let mut session = site.open();
@@ -103,7 +104,7 @@ fn leaving_a_view_cancels_its_replay() {
     let (site, mut session) = used_bank();
     show_imported(&mut session, 2);
     let mut load = session.execute(&switched(&session, Rule::PreVote)).unwrap().unwrap();
-    site.send(&mut session, Command::Return);
+    site.send(&mut session, SessionCommand::Return);
     let before = site.contents();
     while load.advance().unwrap().is_some() {}
     assert_eq!(session.show_loaded(load), Err(SessionError::Cancelled));
@@ -118,7 +119,7 @@ fn keeping_a_run_saves_the_branch_that_is_shown() {
     step_back(&mut session, u64::MAX);
     pay(&mut session, 5);
     assert_eq!(session.status(), SaveStatus::Imported);
-    site.send(&mut session, Command::Adopt);
+    site.send(&mut session, SessionCommand::Adopt);
     pay(&mut session, 10);
     assert_eq!(
         (session.status(), names(&session)),
@@ -136,14 +137,14 @@ fn a_branch_is_not_saved_until_it_becomes_a_bank() {
     let branch = session.run.branches.viewed().id();
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Branch(branch), vec![70]));
 
-    site.send(&mut session, Command::Travel(Travel::GoOn(branch)));
+    site.send(&mut session, SessionCommand::GoOn(branch));
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Saved, vec![65, 70]));
 
     // Going back and forth adds no further bank.
-    site.send(&mut session, Command::Undo);
+    site.send(&mut session, SessionCommand::Undo);
     pay(&mut session, 20);
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Saved, vec![65, 50]));
-    site.send(&mut session, Command::Travel(Travel::GoOn(branch)));
+    site.send(&mut session, SessionCommand::GoOn(branch));
     assert_eq!((balance(&session), stored_balances(&site)), (65, vec![65, 50]));
 }
 
@@ -186,7 +187,7 @@ fn a_name_is_checked_and_follows_its_bank() {
         assert_eq!(outputs, [Output::Failed(NameError.into())]);
     }
     site.send_to_banks(&mut session, BanksCommand::Rename(first, " <b>“Rent”</b> ".into()));
-    site.send(&mut session, Command::Undo);
+    site.send(&mut session, SessionCommand::Undo);
     assert_eq!(names(&site.open()), ["<b>“Rent”</b>"]);
 }
 

@@ -8,12 +8,13 @@ use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::{leader_id, running};
 use crate::model::selection::UiState;
 use crate::platform::address::Display;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Session, bank};
 use raftbank_bank::base::{Identity, Rule, Rules, ServerId};
 use raftbank_engine::scenario::parse_action;
 use raftbank_sim::sim::Config;
 
-const REBUILD: Command = Command::Banks(BanksCommand::Rebuild);
+const REBUILD: SessionCommand = SessionCommand::Banks(BanksCommand::Rebuild);
 
 fn left_by_0_5(name: &str) -> Site {
     let path = format!("../../tests/released/3065275c/broken/{name}.json");
@@ -64,7 +65,10 @@ fn check_way_out(site: &Site, mut session: Session) {
     let mut expected = bobs_card(&session);
     let broken = session.listing();
     let image = session.run.image().unwrap();
-    assert_eq!(alarm(&session).unwrap().suggestions[0].command, Some(REBUILD));
+    assert_eq!(
+        alarm(&session).unwrap().suggestions[0].command,
+        Some(Command::Banks(BanksCommand::Rebuild))
+    );
     for _ in 0..2 {
         assert_eq!(site.send(&mut session, REBUILD), []);
     }

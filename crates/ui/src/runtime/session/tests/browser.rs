@@ -2,7 +2,8 @@
 
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::{BankId, BanksCommand, Command};
+use crate::model::command::{BankId, BanksCommand};
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{
     Access, ArchiveError, Environment, OpenRun, Output, Reply, Request, Session, Storage, bank,
 };
@@ -85,7 +86,7 @@ impl Site {
     }
 
     /// Executes a command to its end, with the replay that it starts. Returns the other outputs.
-    pub(crate) fn send(&self, session: &mut Session, command: Command) -> Vec<Output> {
+    pub(crate) fn send(&self, session: &mut Session, command: SessionCommand) -> Vec<Output> {
         match session.execute(&command) {
             Ok(None) => {}
             Ok(Some(mut load)) => {
@@ -102,7 +103,7 @@ impl Site {
         session: &mut Session,
         command: BanksCommand,
     ) -> Vec<Output> {
-        self.send(session, Command::Banks(command))
+        self.send(session, SessionCommand::Banks(command))
     }
 
     /// Answers the session's requests until it has none. Returns its other outputs.
@@ -325,4 +326,4 @@ pub(crate) fn used_bank() -> (Site, Session) {
     (site, session)
 }
 
-pub(crate) const START_AGAIN: Command = Command::Reset { seed: 7 };
+pub(crate) const START_AGAIN: SessionCommand = SessionCommand::StartAgain { seed: 7 };

@@ -1,7 +1,8 @@
 //! Tests of downloading a bank, and of opening files that are one, were one or are none.
 
 use super::browser::{START_AGAIN, Site, balance, pay, small_config, stored_balances, used_bank};
-use crate::model::command::{BankId, BanksCommand, Command};
+use crate::model::command::{BankId, BanksCommand};
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Output, Session, bank_file};
 use raftbank_bank::base::random::stream;
 use raftbank_sim::sim::Config;
@@ -24,7 +25,7 @@ fn file_of_used_bank() -> String {
 fn a_downloaded_bank_opens_in_another_browser_with_its_name_and_its_count() {
     let (site, mut session) = used_bank();
     let config = Config { compact_after: 4, ..small_config() };
-    site.send(&mut session, Command::ResetWith(Box::new(config)));
+    site.send(&mut session, SessionCommand::StartWith(Box::new(config)));
     (0..9).for_each(|_| pay(&mut session, 1));
     let id = session.listing().open;
     site.send_to_banks(&mut session, BanksCommand::Rename(id.clone(), "../“Rent” <i>".into()));

@@ -1,7 +1,8 @@
 //! Tests that every way to add a bank gives it a name of its own.
 
 use super::browser::{START_AGAIN, names, pay, show_imported, used_bank};
-use crate::model::command::{BanksCommand, Command};
+use crate::model::command::BanksCommand;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{ArchiveError, Output, SessionError};
 use raftbank_bank::disk::Disk;
 
@@ -25,7 +26,7 @@ fn a_run_that_is_kept_twice_gets_two_names() {
     let (site, mut session) = used_bank();
     for _ in 0..2 {
         show_imported(&mut session, 2);
-        site.send(&mut session, Command::Adopt);
+        site.send(&mut session, SessionCommand::Adopt);
     }
     assert_eq!(names(&session), ["Run 2 (2)", "Run 2", "Bank 1"]);
 }
@@ -59,7 +60,7 @@ fn a_dropped_bank_that_undo_brings_back_does_not_share_its_name() {
     let mut session = site.open();
     site.send(&mut session, START_AGAIN);
     pay(&mut session, 5);
-    site.send(&mut session, Command::Undo);
+    site.send(&mut session, SessionCommand::Undo);
     assert_eq!(names(&session), ["Bank 2", "Bank 2 (2)", "Bank 1"]);
 }
 
@@ -68,7 +69,7 @@ fn two_unreadable_banks_get_two_names() {
     let (mut site, _) = used_bank();
     for damage in ["{", "["] {
         site.write("raftbank/cluster", damage).unwrap();
-        site.send(&mut site.open(), Command::StartAnew);
+        site.send(&mut site.open(), SessionCommand::StartFirstBank);
     }
     let mut listed = names(&site.open());
     listed.sort_unstable();

@@ -1,8 +1,8 @@
 //! Tests of the session's handling of Back and Forward.
 
 use super::browser::{Site, balance, show_imported};
-use crate::model::command::Command;
 use crate::platform::address::Display;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::navigation::Visit;
 use crate::runtime::session::{Place, Route, Session};
 
@@ -61,7 +61,7 @@ fn an_imported_run_without_a_link_expires_once_it_was_adopted() {
     let mut session = site.open();
     show_imported(&mut session, 2);
     record(&mut session, BANK);
-    site.send(&mut session, Command::Adopt);
+    site.send(&mut session, SessionCommand::Adopt);
     assert_eq!(
         record(&mut session, IMPORTED),
         Some(Visit { address: BANK.into(), replaces: false })

@@ -6,7 +6,8 @@ use super::browser::{
 };
 use crate::features::banks::SaveStatus;
 use crate::features::sidebar::banner::Banner;
-use crate::model::command::{BanksCommand, Command, Travel};
+use crate::model::command::BanksCommand;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Access, ArchiveError, Output, STEP_KEY, SessionError, Storage};
 use raftbank_bank::disk::{Disk, DiskError, Image, format};
 use raftbank_engine::scenario::parse_action;
@@ -35,7 +36,7 @@ fn a_refused_switch_changes_nothing_and_offers_a_bank_in_memory() {
 
         site.break_archive(None);
         site.leave_free(QUOTA);
-        site.send(&mut session, Command::Adopt);
+        site.send(&mut session, SessionCommand::Adopt);
         assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Saved, vec![95, 70]));
     }
 }
@@ -46,7 +47,7 @@ fn without_an_archive_a_bank_can_still_be_deleted_and_an_unused_one_left() {
     site.break_archive(Some(ArchiveError::Blocked("denied".into())));
     let open = session.listing().open;
     assert_eq!(site.send_to_banks(&mut session, BanksCommand::Delete(open)), []);
-    assert_eq!(site.send(&mut session, Command::Reset { seed: 9 }), []);
+    assert_eq!(site.send(&mut session, SessionCommand::StartAgain { seed: 9 }), []);
     let reloaded = site.open();
     assert_eq!(reloaded.run.live_world().seed(), 9);
     assert!(reloaded.listing().problem.unwrap().starts_with("This browser blocks IndexedDB"));
@@ -119,13 +120,13 @@ fn a_second_tab_and_a_superseded_one_write_nothing() {
     for (mut session, reason) in [(second, Banner::Elsewhere), (first, Banner::Superseded)] {
         pay(&mut session, 1);
         let delete = BanksCommand::Delete(session.listing().open);
-        for command in [Command::Banks(delete), Command::KeepAgain] {
+        for command in [SessionCommand::Banks(delete), SessionCommand::Save] {
             assert_eq!(site.send(&mut session, command), [Output::Failed(SessionError::NoAccess)]);
         }
         site.send(&mut session, START_AGAIN);
         let message = "A new bank has started. This tab doesn’t save it, and leaves your saved banks as they are.";
         assert_eq!(session.undo_message().as_deref(), Some(message));
-        site.send(&mut session, Command::Undo);
+        site.send(&mut session, SessionCommand::Undo);
         assert_eq!((balance(&session), session.status()), (69, SaveStatus::Storage(reason)));
     }
     assert_eq!(site.take_snapshots().len(), 0);
@@ -136,16 +137,19 @@ fn a_second_tab_keeps_no_run_and_calls_no_branch_your_bank() {
     let (site, _) = used_bank();
     let mut second = site.open_with(Access::Read(Storage::new(site.clone())));
     show_imported(&mut second, 2);
-    assert_eq!(site.send(&mut second, Command::Adopt), [Output::Failed(SessionError::NoAccess)]);
+    assert_eq!(
+        site.send(&mut second, SessionCommand::Adopt),
+        [Output::Failed(SessionError::NoAccess)]
+    );
     assert!(!second.run.kind.is_own());
     assert_eq!(second.undo_message(), None);
 
-    site.send(&mut second, Command::Return);
+    site.send(&mut second, SessionCommand::Return);
     wait(&mut second);
     step_back(&mut second, 1);
     pay(&mut second, 5);
     let branch = second.run.branches.viewed().id();
-    site.send(&mut second, Command::Travel(Travel::GoOn(branch)));
+    site.send(&mut second, SessionCommand::GoOn(branch));
     let message = second.undo_message().unwrap();
     assert!(message.starts_with("You go on with this run. This tab doesn’t save it"), "{message}");
     assert_eq!(stored_balances(&site), [70]);
@@ -158,7 +162,7 @@ fn a_newer_format_is_left_untouched() {
         site.write(key, value).unwrap();
         site.take_snapshots();
         let mut session = site.open();
-        for command in [START_AGAIN, Command::KeepAgain, Command::StartAnew] {
+        for command in [START_AGAIN, SessionCommand::Save, SessionCommand::StartFirstBank] {
             site.send(&mut session, command);
         }
         assert_eq!(session.status(), SaveStatus::Storage(Banner::NewerFormat));
@@ -175,7 +179,7 @@ fn an_unreadable_bank_stays_in_the_list_with_all_its_keys() {
     assert!(matches!(session.status(), SaveStatus::Storage(Banner::Unreadable { .. })));
     assert!(site.contents() == damaged);
 
-    site.send(&mut session, Command::StartAnew);
+    site.send(&mut session, SessionCommand::StartFirstBank);
     assert_eq!(session.status(), SaveStatus::Saved);
     let entry = session.listing().entries.pop().unwrap();
     assert_eq!((entry.name.as_str(), entry.balances.len()), ("Unreadable bank", 0));
@@ -193,7 +197,7 @@ fn a_deleted_storage_is_not_called_saved() {
     assert_eq!(session.status(), SaveStatus::Storage(Banner::Emptied));
     session.dismiss(0);
     assert_eq!((session.banners(), session.status().is_saved()), (vec![], false));
-    site.send(&mut session, Command::KeepAgain);
+    site.send(&mut session, SessionCommand::Save);
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Saved, vec![70]));
 }
 
@@ -206,10 +210,10 @@ fn a_first_visit_without_room_is_saved_later() {
         assert_eq!((session.banners(), site.contents().local.len()), (vec![Banner::NoRoom], 0));
         pay(&mut session, 5);
         wait(&mut session);
-        let outputs = site.send(&mut session, Command::KeepAgain);
+        let outputs = site.send(&mut session, SessionCommand::Save);
         assert_eq!(outputs, [Output::Failed(SessionError::NoRoom)]);
         site.leave_free(QUOTA);
-        site.send(&mut session, Command::KeepAgain);
+        site.send(&mut session, SessionCommand::Save);
         assert_eq!((session.banners(), stored_balances(&site)), (vec![], vec![95]));
     }
 }

@@ -6,9 +6,9 @@ mod checks;
 use super::browser::{Contents, QUOTA, Site, pay, small_bank, small_config, step_back};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::{BanksCommand, Command, Travel};
-use crate::model::selection::Panel;
+use crate::model::command::BanksCommand;
 use crate::platform::address::Display;
+use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{
     Access, ArchiveError, Load, OpenMode, Output, Request, Route, Session, Storage,
 };
@@ -251,50 +251,56 @@ impl Tab {
         }
     }
 
-    fn command_for(&mut self, step: Step) -> Option<Command> {
+    fn command_for(&mut self, step: Step) -> Option<SessionCommand> {
         let branches = &self.session.run.branches;
         let branch_ids: Vec<_> = branches.iter().map(|branch| branch.id()).collect();
         let branch = *branch_ids.choose(&mut self.rng)?;
         let listed = self.session.listing().entries.choose(&mut self.rng)?.clone();
         let rules = branches.shown().world().config().rules;
         Some(match step {
-            Step::ViewBranch => Command::Travel(Travel::View(branch)),
-            Step::GoOn => Command::Travel(Travel::GoOn(branch)),
-            Step::DropBranch => Command::Travel(Travel::Delete(branch)),
-            Step::Preset => Command::ResetWith(Box::new(Config { rules, ..small_config() })),
-            Step::Seed => Command::Reset { seed: self.rng.random_range(0..10) },
-            Step::StartAnew => Command::StartAnew,
+            Step::ViewBranch => SessionCommand::View(branch),
+            Step::GoOn => SessionCommand::GoOn(branch),
+            Step::DropBranch => SessionCommand::Delete(branch),
+            Step::Preset => SessionCommand::StartWith(Box::new(Config { rules, ..small_config() })),
+            Step::Seed => SessionCommand::StartAgain { seed: self.rng.random_range(0..10) },
+            Step::StartAnew => SessionCommand::StartFirstBank,
             Step::SwitchRule => {
                 let rule = *[Rule::Signatures, Rule::PreVote].choose(&mut self.rng)?;
-                Command::Rules(if rules.is_on(rule) {
+                SessionCommand::Rules(if rules.is_on(rule) {
                     rules.without(rule)
                 } else {
                     rules.with(rule)
                 })
             }
-            Step::CancelLoad => Command::Abandon,
-            Step::Leave => Command::Return,
-            Step::Adopt => Command::Adopt,
-            Step::Undo => Command::Undo,
-            Step::List => Command::Show(Some(Panel::Banks)),
-            Step::Open => Command::Banks(BanksCommand::Open(listed.id)),
-            Step::Rename => Command::Banks(BanksCommand::Rename(listed.id, "Renamed".into())),
-            Step::Download => Command::Banks(BanksCommand::Download(listed.id)),
-            Step::OpenFile => Command::Banks(BanksCommand::Import(self.downloaded.clone()?)),
-            Step::RunInMemory => Command::Banks(BanksCommand::RunInMemory),
-            Step::SaveAgain => Command::KeepAgain,
+            Step::CancelLoad => {
+                self.end_view();
+                self.session.begin_load();
+                return None;
+            }
+            Step::Leave => SessionCommand::Return,
+            Step::Adopt => SessionCommand::Adopt,
+            Step::Undo => SessionCommand::Undo,
+            Step::List => SessionCommand::List,
+            Step::Open => SessionCommand::Banks(BanksCommand::Open(listed.id)),
+            Step::Rename => {
+                SessionCommand::Banks(BanksCommand::Rename(listed.id, "Renamed".into()))
+            }
+            Step::Download => SessionCommand::Banks(BanksCommand::Download(listed.id)),
+            Step::OpenFile => SessionCommand::Banks(BanksCommand::Import(self.downloaded.clone()?)),
+            Step::RunInMemory => SessionCommand::Banks(BanksCommand::RunInMemory),
+            Step::SaveAgain => SessionCommand::Save,
             // An unreadable bank has no time of creation in the list.
             Step::Delete if listed.created_ms > 0 => {
                 self.deleted.insert(listed.created_ms);
-                Command::Banks(BanksCommand::Delete(listed.id))
+                SessionCommand::Banks(BanksCommand::Delete(listed.id))
             }
             _ => return None,
         })
     }
 
-    fn send(&mut self, command: &Command) {
+    fn send(&mut self, command: &SessionCommand) {
         match command {
-            Command::Return | Command::Abandon => self.end_view(),
+            SessionCommand::Return => self.end_view(),
             _ => self.wants_other_bank = true,
         }
         if let Ok(Some(load)) = self.session.execute(command) {
