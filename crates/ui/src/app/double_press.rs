@@ -38,9 +38,12 @@ pub(super) fn guard() -> impl Fn(Event) + Clone {
 }
 
 fn describe(event: &MouseEvent, is_mouse: bool) -> Press {
-    let control = browser::closest(event, "button, [data-server]");
     // `detail` is the count of clicks. It is 0 for a key, and for a script's `click()`.
     let is_key = event.detail() == 0 && event.is_trusted();
+    // A key never misses its control, and two quick presses are often meant. So only the buttons that
+    // would undo an attack ask to be guarded against keys.
+    let controls = if is_key { "button[data-guards-keys]" } else { "button, [data-server]" };
+    let control = browser::closest(event, controls);
     let place =
         match control.as_ref().filter(|_| is_key).map(|control| control.get_bounding_client_rect())
         {
@@ -51,7 +54,7 @@ fn describe(event: &MouseEvent, is_mouse: bool) -> Press {
         let states = STATES.iter().filter_map(|name| control.get_attribute(name));
         states.chain(control.text_content()).collect()
     });
-    let is_counted = !event.is_trusted() || (is_mouse && !is_key);
+    let is_counted = event.detail() > 1 || !event.is_trusted() || (is_mouse && !is_key);
     Press {
         at_ms: event.time_stamp(),
         place,

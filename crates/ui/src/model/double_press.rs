@@ -14,7 +14,7 @@ pub(crate) struct Press {
     pub at_ms: f64,
     /// The place of the pointer, or of the control that a key has pressed.
     pub place: Point,
-    /// Its number in a row of mouse clicks. Keys have none, and not every browser counts taps.
+    /// Its number in a row of clicks. Keys have none, and not every browser counts taps.
     pub click_count: Option<i32>,
     /// What the pressed control says, if a control was pressed.
     pub meaning: Option<String>,

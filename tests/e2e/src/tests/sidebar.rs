@@ -132,11 +132,11 @@ async fn press_quickly(page: &Page, device: Device, selectors: &[&str]) {
     }
 }
 
-/// Script that focuses an element, and moves its centre to a point.
+/// Script that focuses an element, and moves its centre to a point unless it is in the diagram.
 const MOVE_UNDER: &str = "
     const [selector, x, y] = arguments, element = document.querySelector(selector);
     const box = element.getBoundingClientRect(), moved = element.closest('.server-menu') ?? element;
-    moved.style.translate = `${x - box.x - box.width / 2}px ${y - box.y - box.height / 2}px`;
+    if (moved instanceof HTMLElement) moved.style.translate = `${x - box.x - box.width / 2}px ${y - box.y - box.height / 2}px`;
     element.focus();";
 
 /// A second press neither heals the partition of the first, nor hits what has come under it.

@@ -106,7 +106,7 @@ pub(crate) fn actions(actions: &Actions, send: &Callback<Command>) -> Html {
         let onclick = slot.command.clone().map(|command| press(send, command));
         let title = format!("{} ({})", slot.about, slot.key.unwrap_or_default());
         html! {
-            <button type="button" class="button" aria-label={slot.name.clone()} aria-disabled={onclick.is_none().then_some("true")} {title} {onclick}>
+            <button type="button" class="button" data-guards-keys="" aria-label={slot.name.clone()} aria-disabled={onclick.is_none().then_some("true")} {title} {onclick}>
                 { slot.icon.view() }
                 <span>{ verb.to_owned() }{ " " }<br />{ object.to_owned() }</span>
             </button>
