@@ -12,6 +12,8 @@
 //! | [`runtime`] | the session and the controller, which are plain Rust, and the driver that runs them in a browser |
 //! | `app` | the root component and `window.raftbank` |
 //!
+//! `compat` stands beside them, and holds what exists only for earlier releases.
+//!
 //! Data flows one way. A component sends a [`Command`](model::command::Command) and decides nothing.
 //! The runtime, which owns the simulation, executes it. Pure functions then build new view models,
 //! and components render them. Each animation frame advances virtual time within a budget, and

@@ -57,3 +57,10 @@ pub(crate) fn end_of(run: Run) -> Simulation {
 pub(crate) fn at(ms: u64) -> Time {
     Time::ZERO + Span::ms(ms)
 }
+
+/// Plays a scenario to its end.
+pub(crate) fn play_to_end(text: &str) -> Simulation {
+    let output = prepare_exactly(&Scenario::parse(text).expect("the scenario parses"))
+        .expect("the scenario plays");
+    end_of(output.run)
+}

@@ -5,6 +5,8 @@
 pub mod component;
 pub mod guest;
 mod teller;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 mod voice;
 
 use crate::features::lesson::player::LessonPlayer;

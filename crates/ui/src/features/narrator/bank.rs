@@ -5,7 +5,7 @@ use crate::features::lesson::narration as lesson;
 use crate::features::run_kind::RunKind;
 use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::features::sidebar::actions::way_out;
-use crate::features::sidebar::banner::{self};
+use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
     ButtonStyle, Footer, FooterButton, Headline, Suggestion, Title, Tone, violation,

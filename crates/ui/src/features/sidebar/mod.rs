@@ -55,7 +55,7 @@ pub(crate) struct Notice {
     pub explanation: Option<String>,
     pub suggestions: Vec<Suggestion>,
     pub footer: Footer,
-    /// Whether it says that the tab has stopped, which nothing may hide.
+    /// Whether it says that the tab has stopped. A selection does not hide that.
     pub is_final: bool,
 }
 

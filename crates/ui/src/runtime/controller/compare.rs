@@ -165,15 +165,9 @@ impl Controller {
     /// Replays the open lesson's whole run.
     fn compare_lesson(&mut self, settings: Settings) {
         self.return_to_lesson();
-        let player = self.lesson();
-        let lesson = player.and_then(|player| player.source().course());
+        let lesson = self.lesson().and_then(|player| Some(player.source().course()?.name));
         let options = CompareOptions::new(settings, None);
-        self.replay(
-            self.simulation().to_run(),
-            LESSON_RUN,
-            lesson.map(|lesson| lesson.name),
-            options,
-        );
+        self.replay(self.simulation().to_run(), LESSON_RUN, lesson, options);
     }
 
     /// Plays a run from its start, and pauses at its end.

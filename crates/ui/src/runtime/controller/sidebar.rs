@@ -94,7 +94,8 @@ impl Controller {
             _ => {}
         }
 
-        // The rest only describes the run, so it waits for the reply to a file or a link.
+        // Two branches, Compare and the search describe the run in their own words. They wait while
+        // the narration answers a file or a link.
         let is_refused = self.session.run.sticky_banners.iter().any(Banner::is_refusal);
         if is_refused
             || self.loading_progress().is_some()

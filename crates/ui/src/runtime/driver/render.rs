@@ -5,7 +5,7 @@
 //! previous [`PageModel`], so their components only compare props.
 
 use super::Driver;
-use crate::features::share::{self};
+use crate::features::share;
 use crate::features::workspace::ViewModel;
 use crate::model::render_schedule::{Activity, Part, Refresh};
 use crate::platform::browser;

@@ -1,11 +1,11 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
 use super::super::{Alarm, Check, lie, receipt};
-use super::violations::play_to_end;
 use crate::features::narrator::NarrationInput;
 use crate::features::narrator::{Narration, Narrator};
 use crate::features::run_kind::RunKind;
 use crate::platform::address::Display;
+use crate::testing::play_to_end;
 use expect_test::{Expect, expect};
 use raftbank_bank::base::ClientId;
 use raftbank_engine::scenario::{Scenario, play_exactly};

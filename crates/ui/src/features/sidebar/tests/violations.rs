@@ -2,20 +2,11 @@
 
 use super::super::violation;
 use crate::model::command::Command;
-use crate::testing::end_of;
+use crate::testing::play_to_end;
 use expect_test::expect;
 use raftbank_bank::base::Rule;
-use raftbank_engine::scenario::{Scenario, prepare_exactly};
 use raftbank_sim::check::Property;
-use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::EventId;
-
-/// Plays a scenario to its end.
-pub(crate) fn play_to_end(text: &str) -> Simulation {
-    let output = prepare_exactly(&Scenario::parse(text).expect("the scenario parses"))
-        .expect("the scenario plays");
-    end_of(output.run)
-}
 
 /// Returns the narration of the violation that occurs without a rule, with its suggested jump.
 fn narrated(rule: Rule) -> String {

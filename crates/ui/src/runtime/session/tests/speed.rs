@@ -1,6 +1,6 @@
 //! Tests of the speed across lessons, shared runs and new banks.
 
-use super::browser::{START_AGAIN, Site, show_imported, small_bank};
+use super::browser::{START_AGAIN, Site, show_imported};
 use crate::features::timeline::Speed;
 
 #[test]
