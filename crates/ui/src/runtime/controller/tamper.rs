@@ -2,6 +2,7 @@
 
 use super::Controller;
 use crate::features::tamper::TamperPanel;
+use crate::model::command::Travel;
 use crate::model::holds::Owner;
 use crate::model::queries::logs::Logs;
 use crate::model::selection::Selection;
@@ -68,6 +69,8 @@ impl Controller {
         state.strip.other_copy = None;
         self.select(Some(Selection::Block(server, index)));
         let Some(edit) = Tampering::begin(self.simulation().world(), server, index) else { return };
+        // The amount is typed into the blockchain strip, which a second branch would hide.
+        self.travel(Travel::Compare(None));
         self.clock.holds.renew(Owner::Tamper);
         self.follow_edit_in_strip(index);
         let state = &mut self.screen.state;

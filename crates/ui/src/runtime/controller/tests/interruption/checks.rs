@@ -8,6 +8,7 @@ use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};
 use crate::model::queries::losses;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
+use crate::runtime::controller::Sidebar;
 use crate::runtime::session::tests::browser::wait;
 use raftbank_bank::bank::{RequestId, Verdict};
 use raftbank_bank::base::{Index, Map, Rule};
@@ -104,6 +105,10 @@ pub(super) fn settled(tab: &Tab, view: &View, memory: &Memory) -> Checked {
     }
     if view.button("Back to your bank").is_some() && view.button("Next").is_none() {
         return Err("a sandbox has no Next".to_owned());
+    }
+    let page = tab.controller.page();
+    if matches!(page.sidebar, Sidebar::Tamper(_)) && page.details.strip.is_none() {
+        return Err("Tamper has no block to type into".to_owned());
     }
     if view.buttons.iter().all(|button| button.command.is_none()) {
         return Err("there is no way on".to_owned());

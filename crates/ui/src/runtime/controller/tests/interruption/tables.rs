@@ -58,6 +58,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("switching banks", PAID, &[START_AGAIN, PAY, Settle, Do("open the other bank", other_bank)]),
     flow("the signatures", &[UpTo(Kind::RuleOff)], &[Press("Check the signatures")]),
     flow("two branches", &[Settle, PAY, Settle, Do("seek", seek), PAY], &[Do("compare the branches", side_by_side), Press("Close")]),
+    flow("tampering beside a branch", &[Settle, PAY, Settle, Wait(20), Do("seek", seek), PAY, Do("compare the branches", side_by_side)], &[TAMPER]),
     flow("the double spend", &[], &[COMPARE, Press("Go on")]),
     flow("comparing the own bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),
     flow("a new version in Compare", &[COMPARE], &[NewVersion, Press("Go on")]),
