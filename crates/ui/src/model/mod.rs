@@ -10,6 +10,7 @@ pub(crate) mod render_schedule;
 pub(crate) mod rerun;
 pub(crate) mod script_state;
 pub mod selection;
+pub(crate) mod server_actions;
 pub(crate) mod settings;
 pub(crate) mod share_options;
 pub(crate) mod shortcuts;

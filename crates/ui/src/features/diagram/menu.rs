@@ -3,8 +3,8 @@
 
 use super::geometry::{Point, Rect};
 use crate::model::command::Command;
-use crate::model::queries::server_actions::{ServerAction, Verb};
 use crate::model::selection::Selection;
+use crate::model::server_actions::{ServerAction, Verb};
 use raftbank_bank::base::ServerId;
 
 /// The distance that a menu keeps from its server, in pixels.

@@ -15,8 +15,8 @@ mod view_model;
 mod views;
 
 use crate::model::command::Command;
-use crate::model::queries::server_actions::{ServerAction, unrestricted};
 use crate::model::selection::Panel;
+use crate::model::server_actions::{ServerAction, unrestricted};
 use crate::text::word_search::{SearchTerms, Word};
 use crate::widgets::Icon;
 use raftbank_bank::base::ServerId;

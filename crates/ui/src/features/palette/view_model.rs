@@ -2,9 +2,9 @@
 
 use super::{Entry, Group, controls, typed, views};
 use crate::model::command::{Command, SearchCommand};
-use crate::model::queries::server_actions::{ServerAction, Verb};
 use crate::model::queries::{actions, client_ids, glossary, leader_id};
 use crate::model::selection::{Panel, Selection};
+use crate::model::server_actions::{ServerAction, Verb};
 use crate::model::workspace::Query;
 use crate::text::input;
 use crate::widgets::Icon;

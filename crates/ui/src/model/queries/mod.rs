@@ -21,7 +21,6 @@ pub(crate) mod messages;
 pub(crate) mod regroup;
 pub(crate) mod repair;
 pub(crate) mod rules;
-pub(crate) mod server_actions;
 
 pub use crate::widgets::entry::term_tint;
 pub use condition::{Condition, term_and_commit};

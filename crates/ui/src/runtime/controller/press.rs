@@ -1,8 +1,8 @@
 //! The page's response to a pressed action: its result gets the sidebar.
 
 use super::Controller;
-use crate::model::queries::server_actions::{self, Verb};
 use crate::model::selection::{Panel, Selection};
+use crate::model::server_actions::{self, Verb};
 use raftbank_sim::sim::{Action, ActionKind};
 
 impl Controller {

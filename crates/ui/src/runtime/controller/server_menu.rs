@@ -4,8 +4,8 @@ use super::Controller;
 use crate::features::diagram::menu::ServerMenu;
 use crate::features::palette::Search;
 use crate::model::command::{Command, ServerMenuCommand};
-use crate::model::queries::server_actions::{self, ServerAction};
 use crate::model::selection::{Panel, Selection};
+use crate::model::server_actions::{self, ServerAction};
 use raftbank_bank::base::ServerId;
 
 impl Controller {

@@ -3,7 +3,7 @@
 use crate::features::inspector::ActionButton;
 use crate::model::command::Command;
 use crate::model::queries::repair::REPAIR;
-use crate::model::queries::server_actions::{self, ServerAction, Verb};
+use crate::model::server_actions::{self, ServerAction, Verb};
 use crate::model::workspace::Query;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::World;

@@ -15,8 +15,8 @@ mod server;
 
 use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};
-use crate::model::queries::server_actions::{ServerAction, unrestricted};
 use crate::model::selection::{Selection, UiState};
+use crate::model::server_actions::{ServerAction, unrestricted};
 use crate::text::time::format_seconds;
 use crate::text::typeset::typeset;
 use raftbank_bank::base::ServerId;

@@ -2,7 +2,7 @@
 //! made to tell.
 
 use super::{ReadStorage, actions, fact, paper, since};
-use crate::model::queries::server_actions::ServerAction;
+use crate::model::server_actions::ServerAction;
 use raftbank_bank::base::{Endpoint, Index, Rule, ServerId};
 use raftbank_bank::disk::Image;
 use raftbank_bank::disk::layout::{Key, ServerKey, server_prefix};

@@ -1,12 +1,12 @@
 //! The one list of what can be done to a server. Its menu, its inspector, the palette and the keys
 //! each offer a part of that list.
 
-use super::actions::remedy;
-use super::isolation::rejoin;
-use super::membership::with_member;
-use super::regroup::{Destination, move_server};
-use super::repair::needs_repair;
-use super::{can_talk, leader};
+use super::queries::actions::remedy;
+use super::queries::isolation::rejoin;
+use super::queries::membership::with_member;
+use super::queries::regroup::{Destination, move_server};
+use super::queries::repair::needs_repair;
+use super::queries::{can_talk, leader};
 use crate::model::command::Command;
 use raftbank_bank::base::{ServerId, Span};
 use raftbank_bank::server::Server;
