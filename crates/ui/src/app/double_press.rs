@@ -38,27 +38,22 @@ pub(super) fn guard() -> impl Fn(Event) + Clone {
 }
 
 fn describe(event: &MouseEvent, is_mouse: bool) -> Press {
-    // `detail` is the count of clicks. It is 0 for a key, and for a script's `click()`.
-    let is_key = event.detail() == 0 && event.is_trusted();
-    // A key never misses its control, and two quick presses are often meant. So only the buttons that
-    // would undo an attack ask to be guarded against keys.
-    let controls = if is_key { "button[data-guards-keys]" } else { "button, [data-server]" };
-    let control = browser::closest(event, controls);
-    let place =
-        match control.as_ref().filter(|_| is_key).map(|control| control.get_bounding_client_rect())
-        {
-            Some(bounds) => Point::new(bounds.x() + bounds.width() / 2.0, bounds.y()),
-            None => Point::new(event.client_x().into(), event.client_y().into()),
-        };
+    let control = browser::closest(event, "button, [data-server]");
+    let pointer = Point::new(event.client_x().into(), event.client_y().into());
+    // `detail` is the count of clicks, and 0 for a key.
+    let (place, click_count) = match (event.detail(), &control) {
+        // A key never misses its control, and two quick presses are often meant. So only the buttons
+        // that would undo an attack ask to be guarded against keys.
+        (0, Some(button)) if button.has_attribute("data-guards-keys") => {
+            let bounds = button.get_bounding_client_rect();
+            (Point::new(bounds.x(), bounds.y()), None)
+        }
+        (1, _) if !is_mouse => (pointer, None),
+        (count, _) => (pointer, Some(count)),
+    };
     let meaning = control.map(|control| {
         let states = STATES.iter().filter_map(|name| control.get_attribute(name));
         states.chain(control.text_content()).collect()
     });
-    let is_counted = event.detail() > 1 || !event.is_trusted() || (is_mouse && !is_key);
-    Press {
-        at_ms: event.time_stamp(),
-        place,
-        click_count: is_counted.then(|| event.detail()),
-        meaning,
-    }
+    Press { at_ms: event.time_stamp(), place, click_count, meaning }
 }

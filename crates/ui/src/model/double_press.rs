@@ -14,7 +14,8 @@ pub(crate) struct Press {
     pub at_ms: f64,
     /// The place of the pointer, or of the control that a key has pressed.
     pub place: Point,
-    /// Its number in a row of clicks. Keys have none, and not every browser counts taps.
+    /// Its number in a row of clicks. `None` if time and place must tell, as for a guarded key, or
+    /// for a tap, which not every browser counts.
     pub click_count: Option<i32>,
     /// What the pressed control says, if a control was pressed.
     pub meaning: Option<String>,
@@ -53,6 +54,7 @@ mod tests {
             (press(600.0, 5.0, None, heal), false),
             (press(200.0, 44.0, None, heal), false),
             (press(200.0, 0.0, Some(1), heal), false),
+            (press(200.0, 0.0, Some(0), heal), false),
             (press(900.0, 0.0, Some(2), heal), true),
             (press(400.0, 0.0, Some(3), heal), true),
             (press(600.0, 0.0, Some(3), heal), false),
