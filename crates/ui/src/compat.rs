@@ -1,4 +1,4 @@
-//! What exists only for earlier releases: the readers of their data in `stored`, and the `ui` paths
+//! Code for earlier releases: the readers of their data in `stored`, and the `ui` paths
 //! that release 0.1.1 documented. Most of those are re-exports under their old names.
 
 pub mod address;

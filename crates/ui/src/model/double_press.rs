@@ -17,7 +17,7 @@ pub(crate) struct Press {
     /// Its number in a row of clicks. `None` if time and place must tell, as for a guarded key, or
     /// for a tap, which not every browser counts.
     pub click_count: Option<i32>,
-    /// What the pressed control says, if a control was pressed.
+    /// The label and state of the pressed control, if a control was pressed.
     pub meaning: Option<String>,
 }
 

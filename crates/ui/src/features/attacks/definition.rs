@@ -49,11 +49,11 @@ type Strike = (Stage, Step);
 /// The place of a part among the results.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
-    /// It has no result, and only a bank without payments needs it.
+    /// The first payment, which has no result. A bank that has payments skips it.
     Opening,
-    /// It is counted, and has a row in the ending. If it is survived, the caveat follows its result.
+    /// A counted attack, with a row in the ending. The caveat is added if the bank survives.
     Attack { caveat: Option<&'static str> },
-    /// It is not counted, and its result is added to that of this attack.
+    /// An uncounted step, whose result is added to the row of the given attack.
     Sequel(Kind),
 }
 

@@ -58,7 +58,7 @@ pub(super) fn card(moment: &Moment, number: BlockNumber, tip: BlockNumber) -> Gr
     }
 }
 
-/// Returns a block's look, and its state in words.
+/// Returns a block's style, and its state in words.
 fn state(moment: &Moment, number: BlockNumber, is_main: bool) -> (CardStyle, String) {
     let (record, holders) = (moment.record, moment.holders(number).count());
     let copies = || format!("on {holders} of {}", record.servers(moment.at).count());

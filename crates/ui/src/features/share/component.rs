@@ -331,7 +331,6 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
 }
 
 /// Renders a non-interactive preview of what recipients will see.
-/// `track` is the timeline's track.
 pub fn preview(share: &Share, track: &Track, send: &Callback<Command>) -> Html {
     let Some(preview) = &share.preview else { return Html::default() };
     let lines = html! { <p class="placeholder-text"><i></i><i></i><i></i></p> };

@@ -1,4 +1,4 @@
-//! What the sidebar says about the bank and the page: the [`Headline`], notices, alarms and receipts,
+//! The sidebar's texts about the bank and the page: the [`Headline`], notices, alarms and receipts,
 //! and the parts that they share with lessons. The [`narrator`](super::narrator) chooses among them.
 
 pub(crate) mod actions;

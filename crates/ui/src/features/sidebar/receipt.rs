@@ -19,7 +19,7 @@ use raftbank_text::{list_or_nobody, sentence};
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Receipt {
     pub title: Title,
-    /// What the receipt proves.
+    /// The fact that the receipt proves, if any.
     pub headline: String,
     /// The two statements that prove a lie, if the receipt contradicts this bank.
     pub signed: Vec<Signed>,

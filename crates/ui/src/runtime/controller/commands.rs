@@ -225,8 +225,8 @@ impl Controller {
     }
 }
 
-/// Whether a command comes from the browser and not from the visitor, and so closes nothing. On a
-/// phone, showing a notice itself resizes the diagram.
+/// Whether a command comes from the browser and not from the visitor, so that nothing has to make
+/// room for it. On a phone, showing a notice itself resizes the diagram.
 fn is_passive(command: &Command) -> bool {
     matches!(
         command,

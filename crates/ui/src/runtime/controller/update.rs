@@ -31,8 +31,10 @@ impl Controller {
                 .observe_tour(run.branches.shown(), self.screen.state.emphasis.tampered.is_some());
         }
         self.screen.follower.update(&run.branches);
-        self.screen.narrator.undo_offer =
-            self.screen.narrator.next_undo_offer(&self.narration_input());
+        if self.session.undo.is_some() {
+            self.screen.narrator.undo_offer =
+                self.screen.narrator.next_undo_offer(&self.narration_input());
+        }
         self.follow_comparison();
         self.follow_race();
         if self.follow_highlights() || has_other_views { Views::Outdated } else { Views::Current }

@@ -11,6 +11,7 @@ use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::platform::address::{Display, Tool};
 use crate::platform::screen_size::ScreenSize;
 use crate::runtime::controller::Effect;
+use raftbank_engine::scenario::library::TOUR;
 
 fn select_server() -> Command {
     Command::Select(Some(Selection::Server("S1".parse().unwrap())))
@@ -112,5 +113,20 @@ fn the_ledger_has_a_steps_spotlight_as_soon_as_the_step_is_shown() {
         assert_eq!(lit, expected);
         controller.send(Command::Story(LessonCommand::Next));
         controller.watch();
+    }
+}
+
+#[test]
+fn a_lesson_on_raft_alone_has_its_layout_on_the_page_and_on_a_projector() {
+    for display in [Display::Page, Display::Lecture] {
+        for (name, is_about_raft) in [("terms", true), ("stop_the_bank", true), (TOUR, false)] {
+            let mut controller = Browser::default().open(display);
+            controller.open_lesson(name, 0);
+            for step in 0..=controller.player().prepared().step_count() {
+                controller.open_lesson(name, step);
+                let shown = controller.page().state.emphasis.is_about_raft;
+                assert_eq!(shown, is_about_raft, "{name}, step {step}, {display:?}");
+            }
+        }
     }
 }
