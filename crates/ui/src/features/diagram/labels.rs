@@ -30,6 +30,9 @@ const STOPS: [f64; 8] = [1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, -4.0];
 /// The number of equal parts of a path at whose ends a side is judged.
 const PARTS: u32 = 6;
 
+/// The gap between a label and a caption beside it, so that they do not read as one phrase.
+const CAPTION_GAP: f64 = 12.0;
+
 /// Returns each label that has room, with its bounding box.
 pub(crate) fn place<'a>(
     diagram: &ClusterDiagram,
@@ -113,6 +116,10 @@ impl Room {
     fn of(diagram: &ClusterDiagram) -> Self {
         let layout = &diagram.layout;
         let mut obstacles = diagram.obstacles(&|_| true);
+        for (mark, spot) in diagram.servers.iter().zip(&layout.servers) {
+            let caption = mark.caption.as_ref().map(|caption| caption.bounds(*spot, &layout.sizes));
+            obstacles.extend(caption.map(|at| Obstacle::Rectangle(at.grown(CAPTION_GAP, 0.0))));
+        }
         let cards = layout.cards.places.iter().flatten().chain(&layout.cards.form);
         let buttons = diagram.link_buttons.iter().map(|button| &button.place);
         obstacles.extend(cards.chain(buttons).copied().map(Obstacle::Rectangle));
