@@ -5,6 +5,7 @@
 use super::captions::CaptionText;
 use super::{BlockState, ClientMark, Emphasis, PageContext, SerialNumbers, ServerMark, Tone};
 use crate::features::clients::Account;
+use crate::model::queries::divergence::diverged;
 use crate::model::queries::logs::Log;
 use crate::model::queries::{self, Condition, lies};
 use crate::model::selection::{Selection, ViewState};
@@ -79,6 +80,27 @@ impl<'a> BankLayer<'a> {
     /// Whether a server is down, paused or damaged, and a button such as Restart can bring it back.
     pub(crate) fn has_remedy(&self, id: ServerId) -> bool {
         queries::actions::remedy(self.simulation.world(), id).is_some()
+    }
+
+    /// Judges a disk by the chain that the bank goes on with, if it has left the one that was
+    /// committed first. The blocks that it left behind are the faulty ones.
+    pub(super) fn mark_lost_blocks(&self, server: &mut ServerMark) {
+        let world = self.world();
+        let Some(bank) = diverged(self.simulation) else { return };
+        let Some(node) = world.node(server.id) else { return };
+        let log = Log::of(server.id, node);
+        for mark in server.blocks.iter_mut().filter(|mark| mark.height > bank.base().0) {
+            let index = Index(mark.height);
+            let Some(block) = log.at(index, &world.setup().genesis, None).block() else { continue };
+            let is_kept = bank.block_at(index) == Some(&block);
+            if is_kept && index <= bank.applied() {
+                mark.state = BlockState::Final;
+                mark.is_broken = false;
+            } else if !is_kept && mark.state == BlockState::Final {
+                mark.state = BlockState::Open;
+                mark.is_broken = true;
+            }
+        }
     }
 
     /// Marks the blocks that are disputed or hold the selected payment.

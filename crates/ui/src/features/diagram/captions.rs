@@ -3,14 +3,16 @@
 //! Each caption has a long form and shorter ones, and the first that fits is used. If none fits,
 //! the caption is left out: the server's shape and colour carry the same information.
 
-use super::geometry::{Point, Rect, between};
+use super::geometry::{Point, Rect};
 use super::layout::{Layout, Spot, beyond, disk, footprint, reserved};
+use super::obstacles::outer_links;
 use super::sizes::{CAPTION_ROOM, LEADER};
+use super::split::MOAT;
 use super::text_width::tight_width;
 use super::{Caption, Sizes, Tone};
 
 /// The width and height of a Restart button.
-const BUTTON: (f64, f64) = (56.0, 24.0);
+pub(super) const BUTTON: (f64, f64) = (56.0, 24.0);
 
 /// The distance by which a caption is nearer to its own server or disk than to any other.
 const OWNER_LEAD: f64 = 6.0;
@@ -53,8 +55,13 @@ fn inside(spot: Spot, (width, height): (f64, f64), sizes: &Sizes) -> Rect {
 }
 
 /// Returns a free place for a server's Restart button: under the server if possible, or else in
-/// place of its caption, or beside it. `taken` holds the other buttons.
-pub(crate) fn button(server: usize, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
+/// place of its caption, or beside it or its disk. `taken` holds the other buttons.
+pub(crate) fn button(
+    server: usize,
+    groups: &[Vec<usize>],
+    layout: &Layout,
+    taken: &[Rect],
+) -> Option<Rect> {
     let (sizes, spot) = (&layout.sizes, layout.servers[server]);
     let own = inside(spot, BUTTON, sizes);
     let far = sizes.reach() + 3.0;
@@ -63,11 +70,16 @@ pub(crate) fn button(server: usize, layout: &Layout, taken: &[Rect]) -> Option<R
     let reach = sizes.radius * LEADER + 1.0 + BUTTON.0 / 2.0;
     let beside = [reach, -reach]
         .map(|dx| Rect::around(Point::new(spot.at.x + dx, spot.at.y), BUTTON.0, BUTTON.1));
+    let past_disk = (sizes.blocks_width() + BUTTON.0) / 2.0 + DISK_GAP;
+    let on_disk = Rect::around(disk(spot, sizes).middle(), BUTTON.0, BUTTON.1);
+    let beside_disk = [past_disk, -past_disk].map(|dx| Rect { x: on_disk.x + dx, ..on_disk });
+    let beside_disk = beside_disk.into_iter().filter(|_| sizes.blocks > 0);
     let is_free = |at: &Rect| {
         let mut others = layout.servers.iter().enumerate().filter(|(other, _)| *other != server);
         at.is_within(&layout.cards.area)
             && others.all(|(_, other)| is_clear_of(at, *other, sizes))
             && !taken.iter().any(|other| at.is_near(other, 0.0))
+            && is_on_own_side(server, at, groups, layout)
     };
     let has_room = |at: &Rect| for_caption.is_none() || is_nearest_to(server, at, layout);
     let under = Some(own).filter(|own| spot.up && is_free(own) && has_room(own));
@@ -77,12 +89,21 @@ pub(crate) fn button(server: usize, layout: &Layout, taken: &[Rect]) -> Option<R
         let mut others = layout.servers.iter().filter(|other| **other != spot);
         others.all(|other| at.distance(other.at) > at.distance(spot.at) + BUTTON.1)
     };
-    let free = || shifted.into_iter().chain(beside).filter(is_free);
+    let free = || shifted.into_iter().chain(beside).chain(beside_disk.clone()).filter(is_free);
     under.or(for_caption).or_else(|| free().find(is_plainly_own)).or_else(|| free().next())
 }
 
 fn is_clear_of(at: &Rect, server: Spot, sizes: &Sizes) -> bool {
     at.distance(server.at) > sizes.radius * LEADER && !at.is_near(&reserved(server, sizes), 2.0)
+}
+
+/// Whether the cut fits between a server's box and the links and disks of the other groups.
+fn is_on_own_side(server: usize, at: &Rect, groups: &[Vec<usize>], layout: &Layout) -> bool {
+    let links = outer_links(groups, &|group| !group.contains(&server), layout);
+    let others = groups.iter().filter(|group| !group.contains(&server)).flatten();
+    let mut disks = others.map(|other| disk(layout.servers[*other], &layout.sizes));
+    !links.iter().any(|link| link.touches(&at.grown(MOAT, MOAT)))
+        && !disks.any(|disk| disk.width > 0.0 && at.is_near(&disk, MOAT))
 }
 
 /// Whether a box is clearly nearer to this server than to any other.
@@ -100,11 +121,11 @@ pub(super) fn distance_to_server(at: &Rect, server: Spot, sizes: &Sizes) -> f64 
     if disk.width > 0.0 { to_shape.min(to_disk) } else { to_shape }
 }
 
-/// Places as many of the servers' captions as fit. Each island has its servers clockwise.
+/// Places as many of the servers' captions as fit.
 pub(crate) fn beside_servers(
     wanted: &[Option<CaptionText>],
     buttons: Vec<Rect>,
-    islands: &[Vec<usize>],
+    groups: &[Vec<usize>],
     layout: &Layout,
 ) -> Vec<Option<Caption>> {
     let (sizes, spots) = (&layout.sizes, &layout.servers);
@@ -118,20 +139,9 @@ pub(crate) fn beside_servers(
             others.all(|(_, other)| is_clear_of(&at, *other, sizes))
                 && is_nearest_to(server, &at, layout)
                 && !placed.iter().any(|other| at.is_near(other, 2.0))
+                && is_on_own_side(server, &at, groups, layout)
         };
-        let free = || candidates(text, spots[server], islands.len() > 1, layout).filter(is_free);
-
-        // Inside a tight ring, it should not reach in between two servers of another island.
-        let intrudes = |caption: &Caption| {
-            let foreign = islands.iter().filter(|island| !island.contains(&server));
-            foreign.flat_map(|island| island.windows(2)).any(|ends| {
-                let link = [spots[ends[0]].at, spots[ends[1]].at];
-                between(&bounds(caption).corners(), &link)
-                    .is_none_or(|(here, there)| here.distance(there) < CUT_ROOM)
-            })
-        };
-        let best = free().find(|caption| sizes.captions || !intrudes(caption));
-        let caption = best.or_else(|| free().next())?;
+        let caption = candidates(text, spots[server], groups.len() > 1, layout).find(is_free)?;
         placed.push(bounds(&caption));
         Some(caption)
     };

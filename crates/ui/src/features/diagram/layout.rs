@@ -3,32 +3,46 @@
 //! Text keeps its size in a small pane, and distances shrink. Clients go in a column at the left, or
 //! in rows at the top on a phone. The servers form a ring that fills the remaining area. The layout
 //! picks the largest server size at which nothing overlaps, and smaller disks if even small servers
-//! do not fit.
+//! do not fit. Before it gives up the disks, it spreads the ring into two bowed rows.
 //!
 //! The ring's places depend only on the pane and on the numbers of servers and clients. Room for a
 //! server's disk and caption is always reserved, so the eye can stay on it through elections and
 //! crashes. Only a partition makes servers change places.
 
+use super::captions::BUTTON;
 use super::cards::{self, Cards};
 use super::geometry::{Point, Rect, direction};
+use super::order::ring_order;
 use super::sizes::{CANDIDATE, Sizes};
 use crate::model::selection::Pane;
 
 /// The largest server radius.
 const RADIUS_MAX: f64 = 32.0;
 
-/// The levels of detail in the order in which they are tried: the slots of a disk, whether captions
-/// have room beyond the disks, and the smallest radius.
-const STEPS: [(usize, bool, f64); 8] = [
-    (MAX_BLOCKS, true, 24.0),
-    (4, true, 24.0),
-    (3, true, 17.0),
-    (MAX_BLOCKS, false, 24.0),
-    (4, false, 24.0),
-    (3, false, 17.0),
-    (3, false, 12.0),
-    (0, false, 12.0),
+/// The shape in which the servers stand, clockwise. Both are convex.
+#[derive(Clone, Copy)]
+enum Arrangement {
+    Ring,
+    TwoRows,
+}
+
+/// The levels of detail in the order in which they are tried: the arrangement, the slots of a disk,
+/// whether captions have room beyond the disks, and the smallest radius.
+const STEPS: [(Arrangement, usize, bool, f64); 10] = [
+    (Arrangement::Ring, MAX_BLOCKS, true, 24.0),
+    (Arrangement::Ring, 4, true, 24.0),
+    (Arrangement::Ring, 3, true, 17.0),
+    (Arrangement::Ring, MAX_BLOCKS, false, 24.0),
+    (Arrangement::Ring, 4, false, 24.0),
+    (Arrangement::Ring, 3, false, 17.0),
+    (Arrangement::Ring, 3, false, 12.0),
+    (Arrangement::TwoRows, 3, false, 12.0),
+    (Arrangement::TwoRows, 2, false, 12.0),
+    (Arrangement::Ring, 0, false, 12.0),
 ];
+
+/// The part of the two rows' height by which each row's ends bend towards the other.
+const BOW: f64 = 0.1;
 
 /// The least height of the servers' area at which captions get room beyond the disks. In a lower
 /// area, that room would flatten the ring.
@@ -78,13 +92,15 @@ impl Layout {
         Self { needs: input, sizes, servers, cards, fits }
     }
 
-    /// Lays out a ring that has these servers in its places.
-    pub(super) fn in_order(input: LayoutInput, ring: &[usize]) -> Self {
+    /// Lays out a ring in which each group is a row of neighbours. Also returns the server in each
+    /// place.
+    pub(super) fn of_groups(input: LayoutInput, groups: &[Vec<usize>]) -> (Self, Vec<usize>) {
         let mut layout = Self::new(input);
+        let ring = ring_order(groups, &layout);
         for (server, place) in ring.iter().zip(layout.servers.clone()) {
             layout.servers[*server] = place;
         }
-        layout
+        (layout, ring)
     }
 
     /// Whether a box is clear of all servers, and of the room for their disks and captions.
@@ -104,14 +120,21 @@ fn largest(input: &LayoutInput, area: Rect) -> (Sizes, Vec<Spot>, bool) {
     // At each level of detail, shrink the servers in steps of 5% before giving that level up.
     let mut last = None;
     let allows_captions = area.height >= CAPTIONS_HEIGHT_MIN;
-    let steps = STEPS.into_iter().filter(|(_, captions, _)| allows_captions || !captions);
-    for (slots, captions, least) in steps {
+    let steps = STEPS.into_iter().filter(|(_, _, captions, _)| allows_captions || !captions);
+    for (arrangement, slots, captions, least) in steps {
         let mut radius = most;
         while radius >= least {
             let sizes =
                 Sizes::of(radius, if input.digits == 0 { 0 } else { slots }, captions, input);
-            let spots = ring(input.servers, &sizes, area);
-            if fits(&spots, &sizes, area) {
+            let (spots, is_roomy) = match arrangement {
+                Arrangement::Ring => (ring(input.servers, &sizes, area), true),
+                Arrangement::TwoRows => {
+                    let spots = two_rows(input.servers, &sizes, area);
+                    let is_roomy = has_room_between_rows(&spots, &sizes);
+                    (spots, is_roomy)
+                }
+            };
+            if is_roomy && fits(&spots, &sizes, area) {
                 return (sizes, spots, true);
             }
             last = Some((sizes, spots));
@@ -128,8 +151,33 @@ fn ring(servers: usize, sizes: &Sizes, area: Rect) -> Vec<Spot> {
     let begin = if servers == 2 { 0.5 } else { -0.25 };
     let units: Vec<Point> =
         (0..servers).map(|server| direction(server as f64 / servers as f64 + begin)).collect();
+    stretch(&units, sizes, area)
+}
 
-    // Measure the servers' extent on the unit circle, which is then stretched to fill the area.
+/// Places the servers in two bowed rows. Unlike a flat ring, these are not crowded at their ends.
+fn two_rows(servers: usize, sizes: &Sizes, area: Rect) -> Vec<Spot> {
+    let row = |count: usize, sign: f64| {
+        (0..count).map(move |place| {
+            let x = if count == 1 { 0.0 } else { 2.0 * place as f64 / (count - 1) as f64 - 1.0 };
+            Point::new(sign * x, sign * (BOW * x * x - 0.5))
+        })
+    };
+    let upper = servers.div_ceil(2);
+    let mut units: Vec<Point> = row(upper, 1.0).chain(row(servers - upper, -1.0)).collect();
+    // The first server is at the top, as in a ring.
+    units.rotate_left(upper / 2);
+    stretch(&units, sizes, area)
+}
+
+/// Whether a Restart button fits between the two rows, even at their ends.
+fn has_room_between_rows(spots: &[Spot], sizes: &Sizes) -> bool {
+    let needed = 2.0 * sizes.radius * CANDIDATE + BUTTON.1;
+    let row = |up: bool| spots.iter().filter(move |spot| spot.up == up);
+    row(true).all(|upper| row(false).all(|lower| lower.at.y - upper.at.y >= needed))
+}
+
+/// Stretches a shape, which has a point for each server, to fill the area.
+fn stretch(units: &[Point], sizes: &Sizes, area: Rect) -> Vec<Spot> {
     let range = |of: fn(&Point) -> f64| {
         let least = units.iter().map(of).fold(f64::MAX, f64::min);
         (least, units.iter().map(of).fold(f64::MIN, f64::max) - least)
@@ -145,7 +193,7 @@ fn ring(servers: usize, sizes: &Sizes, area: Rect) -> Vec<Spot> {
     let width = (area.width - 2.0 * beside).max(1.0);
     let height = (area.height - above - below).max(1.0);
     // Limit how flat or tall the ring can get.
-    let spread = width.min((2.4 * height).max((6.0 + 3.0 * servers as f64) * sizes.radius));
+    let spread = width.min((2.4 * height).max((6.0 + 3.0 * units.len() as f64) * sizes.radius));
     let rise = height.min(1.15 * width);
     let level = area.y + above + (height - rise) / 2.0;
     let spot = |unit: &Point| {

@@ -188,9 +188,8 @@ pub struct BlockMark {
     pub term: u64,
     pub state: BlockState,
     pub is_selected: bool,
-    /// Whether the block is marked as faulty: a server reports it committed although another block
-    /// was committed at that index, a lying leader signed two versions of it, or the disk is
-    /// damaged at or before it.
+    /// Whether the block is marked as faulty: it was committed but the bank goes on with another
+    /// chain, a lying leader signed two versions of it, or the disk is damaged at or before it.
     pub is_broken: bool,
 }
 

@@ -4,13 +4,12 @@
 //! The cut is a straight line if one fits between the groups. Otherwise it follows the smaller
 //! island's outline, along the sides that face the larger group.
 //!
-//! In a tight ring, a convex island would cover parts of other servers. Its outline is therefore
-//! dented wherever one comes close.
+//! In a tight ring, a convex island would cover parts of other servers, or the links between them.
+//! Its outline is therefore dented wherever one comes close.
 
 use super::geometry::{Point, Rect, between, cross_product, direction, distance, hull, sides};
 use super::islands::outline;
-use super::layout::disk;
-use super::obstacles::{Obstacle, clearance};
+use super::obstacles::{Obstacle, clearance, outer_links};
 use super::{ClusterDiagram, Sizes};
 
 /// The width of the gap around an island that lies on another one.
@@ -18,6 +17,9 @@ pub(crate) const MOAT: f64 = 8.0;
 
 /// The distance that an outline keeps from servers, where there is room.
 const CLEARANCE: f64 = 8.0;
+
+/// The room that the cut needs between a group's link and a server of another group.
+pub(super) const LINK_ROOM: f64 = 12.0;
 
 /// The distance between two points of an outline or of a straight cut.
 const STEP: f64 = 6.0;
@@ -68,7 +70,7 @@ impl ClusterDiagram {
             let border = self.dented_border(island, &convex, largest);
             split.outlines.push(border.iter().map(|point| point.at).collect());
             if self.has_cut() {
-                let obstacles = self.obstacles(&|_| true);
+                let obstacles = self.parts_of_groups(&|_| true);
                 let straight = self.straight_cut(&convex, largest, &obstacles);
                 split.cut = straight.unwrap_or_else(|| self.cut_along(&border));
                 split.scissors = self.place_scissors(&split.cut, &obstacles);
@@ -85,6 +87,13 @@ impl ClusterDiagram {
     /// Returns the cut's scissors, without shaping any island if there is no cut.
     pub(super) fn scissors(&self) -> Option<Segment> {
         if self.has_cut() { self.split()?.scissors } else { None }
+    }
+
+    /// Returns the obstacles of the chosen servers, which are whole groups, and of their links.
+    fn parts_of_groups(&self, is_chosen: &dyn Fn(usize) -> bool) -> Vec<Obstacle> {
+        let mut parts = self.obstacles(is_chosen);
+        parts.extend(outer_links(&self.groups, &|group| is_chosen(group[0]), &self.layout));
+        parts
     }
 
     /// Returns the part of a border that is in view, and faces the larger group.
@@ -115,7 +124,7 @@ impl ClusterDiagram {
         hull(points)
     }
 
-    /// Divides a convex border into short sides, and pulls it back from the servers of other islands.
+    /// Divides a convex border into short sides, and pulls it back from the parts of other islands.
     fn dented_border(
         &self,
         island: &[usize],
@@ -123,9 +132,9 @@ impl ClusterDiagram {
         larger: &[usize],
     ) -> Vec<BorderPoint> {
         let centre = |server: &usize| self.layout.servers[*server].at;
-        let spine = self.spine(island);
-        let own = self.obstacles(&|server| island.contains(&server));
-        let mut foreign = self.obstacles(&|server| !island.contains(&server));
+        let core = hull(island.iter().map(centre).collect());
+        let own = self.parts_of_groups(&|server| island.contains(&server));
+        let mut foreign = self.parts_of_groups(&|server| !island.contains(&server));
         let surroundings = Rect::enclosing(convex).grown(CLEARANCE, CLEARANCE);
         foreign.retain(|obstacle| obstacle.touches(&surroundings));
 
@@ -135,30 +144,15 @@ impl ClusterDiagram {
                 larger.iter().any(|server| cross_product(from, to, centre(server)) < 0.0);
             let steps = (from.distance(to) / STEP).ceil() as u32;
             for step in 0..steps {
-                // Walk from the line through the island's servers out to the convex border, and
+                // Walk from the island's outermost links out to the convex border, and
                 // stop near the first foreign obstacle. The outline thus encloses none.
                 let goal = from.towards(to, f64::from(step) / f64::from(steps));
-                let dent = first_contact((nearest_on(&spine, goal), goal), &own, &foreign);
+                let dent = first_contact((nearest_on(&core, goal), goal), &own, &foreign);
                 let is_on_cut = faces_larger || dent.is_some();
                 border.push(BorderPoint { at: dent.unwrap_or(goal), is_on_cut });
             }
         }
         border
-    }
-
-    /// Returns a line through an island's servers. Between two whose disks are on the same side, it
-    /// bends towards those: in a flat ring, the opposite server's button may stand in the direct way.
-    fn spine(&self, island: &[usize]) -> Vec<Point> {
-        let (spots, sizes) = (&self.layout.servers, &self.layout.sizes);
-        let mut spine = vec![spots[island[0]].at];
-        for ends in island.windows(2) {
-            let (from, to) = (spots[ends[0]], spots[ends[1]]);
-            if from.up == to.up && !sizes.captions && sizes.blocks > 0 {
-                spine.push(disk(from, sizes).middle().towards(disk(to, sizes).middle(), 0.5));
-            }
-            spine.push(to.at);
-        }
-        spine
     }
 
     /// Returns a line through the middle of the gap between an island and the larger group, if there
@@ -219,11 +213,11 @@ impl ClusterDiagram {
     }
 }
 
-/// Returns the point of a line through `points` that is nearest to `at`. There is at least one.
+/// Returns the point of a polygon's sides that is nearest to `at`. It has at least one corner.
 fn nearest_on(points: &[Point], at: Point) -> Point {
     let mut nearest = (at.distance(points[0]), points[0]);
-    for ends in points.windows(2) {
-        let candidate = at.to_segment(ends[0], ends[1]);
+    for (from, to) in sides(points) {
+        let candidate = at.to_segment(from, to);
         if candidate.0 < nearest.0 {
             nearest = candidate;
         }

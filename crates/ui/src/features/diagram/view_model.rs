@@ -6,7 +6,6 @@ use super::captions::{self, CaptionText};
 use super::draw::second_line;
 use super::geometry::Rect;
 use super::layout::MAX_BLOCKS;
-use super::order::ring_order;
 use super::roles::{joint_member, lacks_majority, minority, role_caption, while_mining};
 use super::sizes::Sizes;
 use super::text_width::tight_width;
@@ -21,7 +20,7 @@ use raftbank_bank::base::Index;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_raft::Role;
 use raftbank_sim::sim::Simulation;
-use raftbank_view::{ClusterView, LinkFault, ServerView, Tally};
+use raftbank_view::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_why::server_state::ServerStatus;
 
 impl ClusterDiagram {
@@ -115,11 +114,11 @@ impl ClusterDiagram {
         };
 
         // Finding an order and a layout is costly, so the earlier ones are kept if they still apply.
-        let before = before.filter(|before| before.groups == groups);
-        let ring = before.map_or_else(|| ring_order(&groups), |before| before.ring.clone());
-        let layout = match before {
-            Some(before) if before.layout.needs == input => before.layout.clone(),
-            _ => Layout::in_order(input, &ring),
+        let before =
+            before.filter(|before| before.groups == groups && before.layout.needs == input);
+        let (layout, ring) = match before {
+            Some(before) => (before.layout.clone(), before.ring.clone()),
+            None => Layout::of_groups(input, &groups),
         };
 
         // Mark each server, and note the caption that it wants. Buttons are placed first, so that
@@ -145,6 +144,10 @@ impl ClusterDiagram {
                 .or_else(|| joint_member(view, own))
                 .or_else(|| minority(view, own.id, &sides));
             if let Some(bank) = bank {
+                // A damaged disk keeps the marks of its damage.
+                if !matches!(own.status, Some(Status::Unreadable(_))) {
+                    bank.mark_lost_blocks(&mut mark);
+                }
                 bank.mark_blocks(&mut mark, view_state);
                 if bank.is_mining(own.id) && (!shows_terms || page.shows_mining) {
                     caption = caption.map(while_mining);
@@ -154,7 +157,7 @@ impl ClusterDiagram {
                 }
                 caption = mark_tampered(&mut mark, emphasis).or(bank.caption_text(&mark, caption));
                 if bank.has_remedy(own.id) {
-                    mark.button = captions::button(place, &layout, &buttons);
+                    mark.button = captions::button(place, &groups, &layout, &buttons);
                     buttons.extend(mark.button);
                 }
                 // Inside a tight ring, a fault beside its button would seem to be a neighbour's.
@@ -201,7 +204,7 @@ impl ClusterDiagram {
         buttons: Vec<Rect>,
     ) {
         let (wanted, faults): (Vec<_>, Vec<_>) = wanted.into_iter().unzip();
-        let placed = captions::beside_servers(&wanted, buttons, &self.islands(), &self.layout);
+        let placed = captions::beside_servers(&wanted, buttons, &self.groups, &self.layout);
         for ((server, caption), fault) in self.servers.iter_mut().zip(placed).zip(faults) {
             // A fault that no caption names goes inside the shape.
             let is_named = caption.as_ref().map(|caption| caption.words.as_str()) == fault;

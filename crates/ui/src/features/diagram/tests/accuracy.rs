@@ -300,7 +300,7 @@ fn an_overwritten_committed_block_is_marked() {
         let mark = &diagram.servers[usize::from(id.number()) - 1];
         mark.blocks.iter().any(|block| block.is_broken)
     };
-    assert!(broken(missing) && !broken(old), "{:?}", diagram.servers);
+    assert!(broken(old) && !broken(missing), "{:?}", diagram.servers);
     let names: Vec<String> = diagram.clients.iter().map(|client| client.name()).collect();
     assert_eq!(names, ["Alice, 100, was 90", "Bob, 100, was 110", "Carol, 100"]);
 }

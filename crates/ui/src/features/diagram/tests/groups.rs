@@ -2,7 +2,7 @@
 //! sample of eight and nine, in the panes of several devices.
 
 use super::super::captions::distance_to_server;
-use super::super::geometry::{Point, Rect, cross_product, direction, distance, encloses};
+use super::super::geometry::{Point, Rect, cross_product, direction, distance, encloses, sides};
 use super::super::islands::outline;
 use super::super::layout::{Spot, disk};
 use super::super::sizes::{DISK_PADDING, LEADER};
@@ -17,6 +17,10 @@ use test_effort::effort;
 
 const LAPTOP: Pane = Pane::new(928, 424);
 
+/// The panes of a low and a tall phone, upright and then sideways.
+const PHONES: [Pane; 4] =
+    [Pane::new(390, 214), Pane::new(390, 300), Pane::new(360, 232), Pane::new(540, 196)];
+
 /// The extent of a follower's disc with its ring, in radii.
 const FOLLOWER: f64 = 1.07;
 
@@ -26,6 +30,38 @@ const GAP_MIN: f64 = 2.0;
 #[test]
 fn islands_on_a_phone() {
     check_every_partition(Pane::new(390, 356), 7);
+}
+
+#[test]
+fn a_phone_keeps_its_disks_and_no_working_link_crosses_a_cut() {
+    for servers in 3..=9 {
+        let run = play(&format!("cluster servers={servers} leader=S1; crash S3"));
+        let mut simulation = run.shown().clone();
+        // Every partition is drawn as rows of neighbours, so these have all the shapes there are.
+        let home: Vec<usize> = (0..servers).collect();
+        let all = partitions(servers).into_iter().skip(1);
+        for (number, groups) in all.filter(|groups| is_one_row_each(&home, groups)).enumerate() {
+            let named = partition(&mut simulation, &groups);
+            // The many partitions of a large cluster take turns with the panes.
+            let stride = if servers > 6 { effort(PHONES.len(), 1) } else { 1 };
+            for pane in PHONES.into_iter().skip(number % stride).step_by(stride) {
+                let view_state = ViewState { pane, ..ViewState::default() };
+                let drawn =
+                    ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+                let context = format!("{named} in {pane:?}");
+                let split = drawn.split().expect("there are several groups");
+                assert!(drawn.layout.sizes.blocks > 0, "{context}: no disks");
+                check_links(&drawn, &split, &context);
+                check_captions(&drawn, &context);
+                if groups.len() == 2 {
+                    check_islands(&drawn, &context);
+                    check_sides(&drawn, &split, &context);
+                    check_gap(&drawn, &split, &context);
+                    check_scissors(&drawn, &split, &context);
+                }
+            }
+        }
+    }
 }
 
 #[test]
@@ -69,18 +105,14 @@ fn islands_in_a_flat_ring() {
 }
 
 #[test]
-fn no_caption_draws_the_cut_between_two_neighbours_of_one_group() {
+fn no_caption_draws_the_cut_across_a_working_link() {
     let view_state = ViewState { pane: Pane::new(928, 204), ..ViewState::default() };
     for leader in 1..=5 {
         let mut simulation = play(&format!("cluster leader=S{leader}")).shown().clone();
         for groups in partitions(5).iter().filter(|groups| groups.len() == 2) {
             let named = partition(&mut simulation, groups);
             let drawn = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
-            let (cut, spots) = (drawn.split().unwrap().cut, &drawn.layout.servers);
-            for ends in drawn.islands().iter().flat_map(|island| island.windows(2)) {
-                let link = (spots[ends[0]].at, spots[ends[1]].at);
-                assert!(!cut.iter().any(|part| meet(*part, link)), "{named}, S{leader}: {ends:?}");
-            }
+            check_links(&drawn, &drawn.split().unwrap(), &format!("{named}, S{leader}"));
         }
     }
 }
@@ -195,8 +227,9 @@ fn check_every_partition(pane: Pane, all_up_to: usize) {
             assert!(drawn.ring.iter().map(|server| &drawn.layout.servers[*server]).eq(&places));
             check_islands(&drawn, &context);
             check_captions(&drawn, &context);
+            let split = drawn.split().expect("there are several groups");
+            check_links(&drawn, &split, &context);
             if groups.len() == 2 {
-                let split = drawn.split().expect("there are two groups");
                 check_sides(&drawn, &split, &context);
                 check_gap(&drawn, &split, &context);
                 check_scissors(&drawn, &split, &context);
@@ -246,6 +279,22 @@ fn check_captions(drawn: &ClusterDiagram, context: &str) {
         let to = |spot: &Spot| distance_to_server(&caption.bounds(*own, sizes), *spot, sizes);
         for other in spots.iter().filter(|other| *other != own) {
             assert!(to(other) > to(own) + 2.0 * GAP_MIN, "{context}: {}", caption.words);
+        }
+    }
+}
+
+/// Checks that no link within a group crosses the cut or an island's outline.
+fn check_links(drawn: &ClusterDiagram, split: &Split, context: &str) {
+    let spots = &drawn.layout.servers;
+    let outlines = split.outlines.iter().flat_map(|outline| sides(outline));
+    let borders: Vec<Segment> = outlines.chain(split.cut.iter().copied()).collect();
+    for group in &drawn.groups {
+        for (index, one) in group.iter().enumerate() {
+            for other in &group[index + 1..] {
+                let link = (spots[*one].at, spots[*other].at);
+                let is_cut = borders.iter().any(|border| meet(*border, link));
+                assert!(!is_cut, "{context}: the link from position {one} to {other} is cut");
+            }
         }
     }
 }
