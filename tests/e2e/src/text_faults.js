@@ -21,9 +21,8 @@ function textFaults() {
         if (box.right <= box.left || box.bottom <= box.top || style.position === "fixed") break;
       }
       if (box.right <= box.left || box.bottom <= box.top) continue;
-      const sheet = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2)?.closest(".open-card, .footer, .statement th, .accounts");
-      const covers = sheet && (!sheet.matches(".accounts") || getComputedStyle(sheet).position === "sticky");
-      if (covers && !sheet.contains(parent)) continue;
+      const sheet = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2)?.closest(".open-card, .footer, .statement th");
+      if (sheet && !sheet.contains(parent)) continue;
       if (parseFloat(getComputedStyle(parent).fontSize) < 12) found.push(`small: ${node.data}`);
       for (const [other, text] of texts) {
         if (Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 && Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 5) found.push(`overlap: ${text} / ${node.data}`);

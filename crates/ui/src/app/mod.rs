@@ -156,6 +156,8 @@ pub fn App() -> Html {
         "app",
         has_workspace.then_some("work"),
         (page.compare.is_some() || page.race.is_some()).then_some("comparing"),
+        (matches!(page.sidebar, Sidebar::Compare(_)) && page.display == Display::Page)
+            .then_some("with-sides"),
         page.race.as_ref().map(|_| "racing"),
         has_steps.then_some("in-steps"),
         page.share.as_ref().is_some_and(|share| share.preview.is_some()).then_some("previewing"),
