@@ -160,7 +160,8 @@ impl Draft {
         let servers = Choice::Servers(config.servers);
         let delay = Choice::Delay { min: config.network.delay_min, max: config.network.delay_max };
         let follows = self.edits.timers_follow_delay(&context.config);
-        let timeouts = if follows { "the timeouts follow it" } else { "the timeouts stay as set" };
+        let timeouts =
+            if follows { "the timeouts follow if needed" } else { "the timeouts stay as set" };
         let difficulty = Choice::Difficulty(config.difficulty);
         let tries = match config.difficulty {
             0 => "one try a block".to_owned(),
@@ -222,7 +223,7 @@ impl Draft {
             },
             // A seek to an earlier moment takes the confirmation away with the change.
             (Some(Outcome::Applied(network)), _) if *network == context.config.network => {
-                "Applied to the running bank, until a reload. Its timeouts are unchanged."
+                "Applied to the running bank, until a reload."
             }
             (Some(Outcome::Unchanged), _) => "There is nothing to apply.",
             _ => return None,
