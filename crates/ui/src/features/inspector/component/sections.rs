@@ -312,10 +312,11 @@ pub(crate) fn disk(
                 </span>
             </h2>
             if let Some(saved) = saved {
+                <p class="note">
+                    { if saved.has_more { "A summary, with only the newest transactions." } else { "A summary." } }
+                    { " The files below it hold the blocks, with their hashes and nonces." }
+                </p>
                 <pre>{ raw(&saved.json) }</pre>
-                if saved.has_more {
-                    <p class="note">{ "These are its newest transactions. The download has the rest." }</p>
-                }
             }
             <ul class="files">
                 { for files.iter().enumerate().map(|(position, file)| html! {
