@@ -47,9 +47,9 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let is_comparing = compared.is_some() || is_racing;
     let compare =
         if is_comparing { Command::Return } else { Command::Compare(CompareCommand::Open) };
-    // The button that leaves a comparison is named for where it returns to.
+    // The button that leaves a comparison or Learn is named for where it returns to.
     let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
-    let suggests_tour = page.status != SaveStatus::Lesson;
+    let way_back = if is_over_lesson { "Lesson" } else { "Bank" };
     let is_sharing = view_state.panel == Some(Panel::Share);
     let nav_button = |name: &'static str, is_active: bool, command: Command| {
         html! { <button aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
@@ -90,11 +90,13 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
             }
             <nav aria-label="Main">
                 if is_comparing {
-                    <button onclick={press(send, Command::Return)}>{ if is_over_lesson { "Lesson" } else { "Bank" } }</button>
+                    <button onclick={press(send, Command::Return)}>{ way_back }</button>
                 } else if is_changing {
                     <button onclick={press(send, change.clone())}>{ "Bank" }</button>
+                } else if shows_bank && page.learn.is_some() {
+                    <button onclick={press(send, Command::Learn)}>{ way_back }</button>
                 } else {
-                    <button class={classes!("tour", suggests_tour.then_some("is-offered"))} onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                    <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                 }
                 { nav_button("Learn", is_learning, Command::Learn) }
                 { nav_button("Compare", is_comparing, compare) }
