@@ -1,7 +1,8 @@
 //! Recognises the course's lessons by the texts that they had in earlier releases.
 //!
 //! After a reload, 0.4.0 put a lesson's whole text into the link instead of its name, and 0.5.0 did
-//! so for one that was opened as a file.
+//! so for one that was opened as a file. A link to a lesson's text also keeps that text once the
+//! course's is reworded, and so do the answers to it.
 
 use raftbank_engine::scenario::library::{self, Entry};
 
@@ -92,4 +93,13 @@ const FINGERPRINTS: &[(&str, &str)] = &[
     ("6b92774c083d17dc", "repairing_a_chain"),
     ("dbe1c610abd82c6d", "what_a_hash_holds_together"),
     ("332ca3028ff09b8a", "confirmations_and_the_double_spend"),
+    // 0.6.0
+    ("3ef1023eaa76ef6c", "tour"),
+    ("09f72597c97c9686", "one_bank_five_servers"),
+    ("b90e252617d2975d", "why_more_than_half"),
+    ("10138bede33e1d25", "repairing_a_chain"),
+    ("53c92fb8c8df48ce", "a_follower_catches_up"),
+    ("90e249b07767d2f1", "a_third_gets_lost"),
+    ("40a18362244214dc", "confirmations_and_the_double_spend"),
+    ("fd7f4f98733bb557", "read_confirmation"),
 ];

@@ -44,3 +44,12 @@ fn a_stored_homework_link_with_the_core_path_and_every_challenge_gets_full_marks
     let class = graded(include_str!("../../../../tests/data/grade/whole_course.txt"));
     assert_eq!(summaries(&class), ["21 of 21 right; 11 of 11 challenges solved"]);
 }
+
+#[test]
+fn answers_to_the_text_that_a_lesson_had_in_0_6_0_count_for_the_course() {
+    let work = of_text(include_str!("lesson_of_0_6_0.txt"));
+    let class = graded(&homework_link("Alice", vec![work]));
+    let row = &class.rows()[0];
+    assert_eq!(row.lesson_cell(), "a_third_gets_lost");
+    assert_eq!(row.lessons()[0].marks, [Mark::Right]);
+}

@@ -217,7 +217,7 @@ pub async fn a_slide_of_the_tour_waits_on_its_result(page: &Page) {
     page.sidebar().shows("A forgery.").await;
     page.sidebar().shows("refuses to start").await;
     page.type_keys(&char::from(Key::PageDown).to_string()).await;
-    page.sidebar().shows("The bank survives").await;
+    page.sidebar().shows("Committed payments survive").await;
 }
 
 pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {

@@ -113,7 +113,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
         })
         .await;
     }
-    sidebar.shows("The bank survives").await;
+    sidebar.shows("Committed payments survive").await;
     sidebar.button("Try it yourself").click().await;
     sidebar.button("Back to the lesson").appears().await;
     page.assert_no_violations().await;

@@ -152,5 +152,5 @@ pub async fn the_tour_waits_for_each_move(page: &Page) {
     sidebar.named("Open S").click().await;
     page.region("Blockchain").text_field("Amount").fill("50").await;
     sidebar.button("Next").click().await;
-    sidebar.shows("The bank survives").await;
+    sidebar.shows("Committed payments survive").await;
 }
