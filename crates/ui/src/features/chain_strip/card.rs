@@ -17,7 +17,6 @@ use raftbank_view::ClusterView;
 const EMPTY: &str = "No payments";
 const NEW_LEADER: &str = "New leader, no payments";
 const NEW_LEADER_BRIEF: &str = "New leader";
-const MEMBERSHIP: &str = "Membership";
 
 /// A block as a card: a header, two lines of content, and a foot with its hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -193,16 +192,13 @@ impl BlockCard {
 
     /// Returns the content of a block without payments, in the words that fit a slim card.
     pub(crate) fn brief(&self) -> &'static str {
-        if self.is_about_members {
-            return MEMBERSHIP;
-        }
         if self.lines == [Line::NewLeader] { NEW_LEADER_BRIEF } else { EMPTY }
     }
 
-    /// Replaces the lists of members with one word, unless the card reports a broken link.
+    /// Leaves out the lists of members, unless the card reports a broken link.
     pub(crate) fn omit_members(&mut self) {
         if self.is_about_members && self.state != CardState::Unlinked {
-            self.lines = vec![Line::Remark(MEMBERSHIP.into())];
+            self.lines = vec![Line::NoPayments];
         }
     }
 

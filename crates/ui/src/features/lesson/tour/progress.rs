@@ -3,11 +3,13 @@
 use super::evidence::{Fork, count_down, is_waiting, payments};
 use super::stops::{Stop, StopKind};
 use super::task::{TASKS, Task};
+use crate::features::chain_strip::hash::ShortHash;
 use crate::model::queries::{leader, members};
 use crate::text::prose::{block, count_in_words};
 use raftbank_bank::base::{Term, Time};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventId;
+use raftbank_text::thousands;
 
 /// Whether the bank has been set up for a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -164,7 +166,15 @@ impl TourProgress {
                 let (payer, place) = (payment.id.client, block(paid_in.height()));
                 let despite =
                     if task == Task::PayWithTwoDown { ", with two servers down" } else { "" };
-                Some(format!("{payer} paid {} {} in {place}{despite}.", payment.to, payment.amount))
+                let mut result =
+                    format!("{payer} paid {} {} in {place}{despite}.", payment.to, payment.amount);
+                if task == Task::PayOnOneServer {
+                    let header = paid_in.header();
+                    let hash = ShortHash::new(paid_in.hash(), header.difficulty);
+                    result +=
+                        &format!(" Nonce {} gave it the hash {hash}…", thousands(header.nonce));
+                }
+                Some(result)
             }
             // The step is about a bank of one server. After Back, the others may have joined.
             Task::Crash => {

@@ -6,7 +6,6 @@
 
 use super::evidence::is_waiting;
 use super::task::Task;
-use crate::features::chain_strip::hash::ShortHash;
 use crate::model::queries::{members, voters_up, votes_needed};
 use crate::text::prose::{block, number};
 use raftbank_bank::base::{Endpoint, Map, ServerId, Set, Term};
@@ -14,7 +13,7 @@ use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::Message;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::{Envelope, EventKind};
-use raftbank_text::{list, plural, thousands};
+use raftbank_text::list;
 
 #[derive(Clone, Debug)]
 pub(super) struct Stop {
@@ -48,7 +47,9 @@ impl Stop {
         simulation: &Simulation,
     ) -> Option<Self> {
         match (task, event) {
-            (Task::PayOnOneServer, EventKind::Persisted(server, _)) if previous.is_none() => {
+            (Task::PayOnOneServer, EventKind::Server(server, Fact::MiningBegan { .. }))
+                if previous.is_none() =>
+            {
                 mining(*server, simulation)
             }
             (Task::Election, EventKind::Sent(envelope)) => {
@@ -114,23 +115,13 @@ impl Vote {
     }
 }
 
-/// Stops when a server has stored the block that it mined for a client who still waits.
+/// Stops as a server starts to mine a payment. A block's card shows its nonce only until it is mined.
 fn mining(miner: ServerId, simulation: &Simulation) -> Option<Stop> {
-    let (mined, attempts) =
-        simulation.trace().iter().rev().find_map(|event| match &event.what {
-            EventKind::Server(id, Fact::Mined { block, attempts }) if *id == miner => {
-                Some((block, *attempts))
-            }
-            _ => None,
-        })?;
-    let is_awaited = is_waiting(simulation.world()) && !mined.body().transactions.is_empty();
-    let report = format!(
-        "{miner} tried {} {} for {}. The last one gave the hash {}…",
-        thousands(attempts),
-        plural(attempts as usize, "nonce", "nonces"),
-        block(mined.height()),
-        ShortHash::new(mined.hash(), mined.header().difficulty)
-    );
+    let world = simulation.world();
+    let mining = world.server(miner)?.mining()?;
+    let is_awaited = is_waiting(world) && !mining.candidate().body().transactions.is_empty();
+    let report =
+        format!("{miner} began to mine {}, counting up from nonce 0.", block(mining.height()));
     is_awaited.then_some(Stop { kind: StopKind::Mining, report })
 }
 

@@ -202,7 +202,7 @@ fn the_steps_say_how_they_were_set_up_and_what_happened() {
     said.push(visit.feedback());
     let expected = [
         "",
-        "Alice paid Bob 10 in block 2.",
+        "Alice paid Bob 10 in block 2. Nonce 3,591 gave it the hash 00022d…",
         "",
         "S1 went down, and the bank stopped.",
         "The tour restarted S1 and made all five servers members.",

@@ -1,6 +1,7 @@
 //! Tests of the tour's stops, and of what it leaves out of the picture.
 
 use super::browser::{act, open};
+use crate::features::chain_strip::card::CardState;
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::labels::Topic;
 use crate::model::queries::{leader, running};
@@ -50,23 +51,30 @@ fn candidate(controller: &Controller) -> ServerId {
 }
 
 #[test]
-fn the_first_payment_stops_at_its_mined_block() {
+fn the_first_payment_explains_the_nonce_while_it_counts_up() {
     let mut controller = tour_at(0);
     assert_eq!(controller.page().actions, None, "the step has the only Pay button");
     controller.send(act("Carol: transfer Bob 10"));
     controller.watch();
     assert_eq!(controller.step().title.text, "1. One server: mining");
-    let card = controller.strip().unwrap().cards.pop().unwrap();
-    let tries = raftbank_text::thousands(card.nonce + 1);
-    assert_eq!(
-        report(&mut controller),
-        format!("S1 tried {tries} nonces for block 2. The last one gave the hash {}…", card.hash)
-    );
+    assert_eq!(report(&mut controller), "S1 began to mine block 2, counting up from nonce 0.");
+    let newest = |controller: &Controller| controller.strip().unwrap().cards.pop().unwrap();
+    assert_eq!(newest(&controller).nonce, 0);
     assert!(!controller.step().tour.hides_hashes);
 
     controller.send(NEXT);
+    controller.skip_ms(1);
+    let card = newest(&controller);
+    assert!(matches!(card.state, CardState::Mining(_)) && card.nonce > 0);
+    assert!(controller.step().headline.contains("nonces"));
+
     controller.send(NEXT);
-    assert_eq!(report(&mut controller), "Carol paid Bob 10 in block 2.");
+    let card = newest(&controller);
+    let nonce = raftbank_text::thousands(card.nonce);
+    assert_eq!(
+        report(&mut controller),
+        format!("Carol paid Bob 10 in block 2. Nonce {nonce} gave it the hash {}…", card.hash)
+    );
 }
 
 #[test]
@@ -211,10 +219,11 @@ fn no_reply_says_stored_until_the_new_leader_has_mined_a_block() {
 }
 
 #[test]
-fn blocks_about_membership_are_slim_and_name_no_server() {
+fn blocks_about_membership_are_slim_and_say_only_that_they_have_no_payments() {
     let strip = tour_at(2).strip().unwrap();
     let cards = strip.cards.iter().zip(&strip.columns);
-    let slim = cards.filter(|(card, column)| column.is_slim && card.brief() == "Membership");
+    let slim = cards.filter(|(card, column)| column.is_slim && card.brief() == "No payments");
     assert_eq!(slim.count(), 2);
     assert!(strip.cards.iter().all(|card| !card.name().contains("S5")));
+    assert!(strip.cards.iter().all(|card| !card.name().contains("Member")));
 }
