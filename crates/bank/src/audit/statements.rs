@@ -254,7 +254,9 @@ impl Pair {
         match self {
             Self::TwoVotes => "An honest server votes once a term, for one log.",
             Self::TwoBlocks => "An honest leader mines one chain in its term.",
-            Self::VoteForLess => "An honest server never votes for a log that ends before its own.",
+            Self::VoteForLess => {
+                "An honest server never votes for a log that is less up to date than its own."
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     page.set_real_time_speed().await;
     page.wait_until("the first block is committed", async || page.commit_index().await > 0).await;
     page.client_card("Carol").button("Check balance").click().await;
-    page.client_card("Carol").shows("balance 100 at block").await;
+    page.client_card("Carol").shows("was told 100 at block").await;
     assert!(
         page.client_card("Alice").button("Pay").exists().await,
         "a balance check opens no card"
@@ -27,7 +27,7 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     form.text_field("Amount").fill("500").await;
     form.shows("may be refused").await;
     form.button("Check balance").click().await;
-    form.shows("balance 110 at block").await;
+    form.shows("was told 110 at block").await;
 
     page.reload().await;
     page.client_card("Bob, 110").appears().await;

@@ -42,10 +42,11 @@ pub async fn next_alone_leads_to_the_ending(page: &Page) {
         ("Pay Bob 10", "Reply delivered to Alice"),
         ("Crash the leader", "Bob was paid once"),
         ("then partition the network", "The chain forked"),
-        ("then cut the power", "3 payments were recovered"),
+        ("Heal the network", "The leader replaced block"),
+        ("Cut the power", "3 payments were recovered"),
         ("Forge a block", "refuses to start"),
         ("Let a server lie", "A lie is proved"),
-        ("Switch off a rule", "5 survived, 10 coins lost"),
+        ("Switch off a rule", "5 survived, money lost"),
         ("Repeat that with the rule on", "asked again and paid once"),
         ("See all results", "Only the sixth lost money"),
     ] {

@@ -61,7 +61,7 @@ pub async fn a_reload_says_what_was_recovered(page: &Page) {
         .await;
     sidebar.shows("The chain was recovered up to block").await;
     let attacks = page.region("Your attacks");
-    attacks.shows("1 payment was recovered. The total is still 300.").await;
+    attacks.shows("1 payment was recovered from the disks.").await;
     attacks.shows("3 survived, no money lost").await;
     page.reload().await;
     sidebar.shows("All five servers restarted from their disks. The chain").await;

@@ -79,6 +79,7 @@ impl Teller {
             undoable: scene.undone.map(str::to_owned),
             can_save: true,
             earlier_breaches: &Breaches::default(),
+            kept_copy: None,
             is_explaining: false,
         };
         self.narrator.recovery.clone_from(&self.recovery);

@@ -17,7 +17,7 @@ use serde::Deserialize;
 use std::ops::Range;
 
 /// Returns the positions of each attack's actions. An attack is one of the run's faults, except that
-/// the crashes of a power cut are one, and so are the moves that build one partition.
+/// the crashes of a power cut are one.
 pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
     let (world, actions) = (simulation.world(), simulation.world().actions());
     let faults = faults::list(actions, simulation.checkers().committed());
@@ -29,25 +29,23 @@ pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
     };
     let mut attacks: Vec<Range<usize>> = Vec::new();
     for together in faults.chunk_by(crash_together) {
-        if together.len() > 1 && together.len() >= members(world).all().count() {
+        let is_hit = |server| {
+            together
+                .iter()
+                .any(|fault| actions[fault.start].action.kind() == ActionKind::Crash { server })
+        };
+        if together.len() > 1 && members(world).all().all(is_hit) {
             attacks.push(together[0].start..together[together.len() - 1].end);
-            continue;
-        }
-        for fault in together {
-            attacks.pop_if(|earlier| regroups(&actions[earlier.start..fault.end]));
-            attacks.push(fault.clone());
+        } else {
+            attacks.extend_from_slice(together);
         }
     }
     attacks
 }
 
-/// Whether the last of these actions changes the partition that the first has made.
-fn regroups(actions: &[Stamped]) -> bool {
-    use ActionKind::{Heal, Isolate, Partition, Unite};
-    let mut kinds = actions.iter().map(|stamped| stamped.action.kind());
-    matches!(kinds.next(), Some(Partition { .. } | Isolate { .. }))
-        && matches!(kinds.next_back(), Some(Partition { .. }))
-        && kinds.all(|kind| !matches!(kind, Heal | Unite))
+/// Returns the turn of the action at this position: the number of steps and actions up to it.
+pub(super) fn turn_of(world: &World, position: usize) -> u64 {
+    world.actions()[position].after_steps + position as u64 + 1
 }
 
 /// A fault of the run that is shown.
@@ -55,8 +53,6 @@ pub(crate) struct Attack<'a> {
     pub action: ActionKind<'a>,
     pub is_power_cut: bool,
     pub at: Time,
-    /// The turn of its last action.
-    pub turn: u64,
     /// The position of the run's first action after it.
     pub end: usize,
     /// The servers that it has stopped or cut off.
@@ -94,15 +90,7 @@ impl<'a> Attack<'a> {
             .filter(|led| victims.contains(&led.leader) && led.span.until.is_none_or(has_lasted))
             .copied();
         let is_power_cut = click.len() > 1 && matches!(action, ActionKind::Crash { .. });
-        Self {
-            action,
-            is_power_cut,
-            at,
-            turn: click[0].after_steps + end as u64,
-            end,
-            victims,
-            leader,
-        }
+        Self { action, is_power_cut, at, end, victims, leader }
     }
 
     /// Says what `subject` did: `You crashed S2, the leader.`
@@ -117,11 +105,6 @@ impl<'a> Attack<'a> {
                 let comma = if self.leader.is_some() { "," } else { "" };
                 return format!("The disk of {}{comma} filled up.", self.victim_names());
             }
-            ActionKind::Partition { groups }
-                if self.victims.is_empty() && groups.iter().count() > 2 =>
-            {
-                format!("split the network into {}", count_in_words(groups.iter().count(), "group"))
-            }
             ActionKind::Partition { .. } if self.victims.is_empty() => {
                 "partitioned the network".to_owned()
             }
@@ -131,19 +114,16 @@ impl<'a> Attack<'a> {
             ActionKind::Cut { from, to } => format!("cut a link between {from} and {to}"),
             ActionKind::Edit { server, key, value } => match (key.parse::<ServerKey>(), value) {
                 (Ok(ServerKey::Block(index)), Some(text)) => {
-                    match committed.block(index).and_then(|real| changed_amount(real, text)) {
-                        Some(change) => format!("forged {server}’s {}: {change}", block(index)),
-                        None => format!("forged {} on {server}’s disk", block(index)),
-                    }
+                    let change = committed.block(index).and_then(|real| changed_amount(real, text));
+                    let change = change.map(|change| format!(": {change}")).unwrap_or_default();
+                    format!("forged {server}’s {}{change}", block(index))
                 }
                 _ => format!("edited {server}’s disk"),
             },
             ActionKind::Lie { server, .. } => format!("let {server} lie"),
             ActionKind::Tamper { from, to } => format!("tampered with a block from {from} to {to}"),
             ActionKind::Drop { .. } => "dropped a message".to_owned(),
-            ActionKind::Delay { .. } => "delayed a message".to_owned(),
-            ActionKind::Duplicate { .. } => "sent a message twice".to_owned(),
-            _ => "caused a fault".to_owned(),
+            _ => "interfered with a message".to_owned(),
         };
         format!("{subject} {predicate}.")
     }

@@ -1,14 +1,14 @@
 //! Renders the region *Your attacks*. It is not an ARIA live region, because the page's
 //! screen-reader announcements already include its results.
 
-use super::{Ending, Extent, Offer, Outcome, Panel, Row};
+use super::{Ending, Extent, Guide, Outcome, Panel, Row, SEQUENCE};
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection;
 use crate::widgets::press::press;
 use yew::prelude::*;
 
 pub(crate) fn region(panel: &Panel, send: &Callback<Command>) -> Html {
-    let Panel { title, score, next, extent } = panel;
+    let Panel { title, score, guide, extent } = panel;
     let (class, rows) = match extent {
         Extent::List => ("attacks is-list", &score.rows[..]),
         Extent::NewestRow => {
@@ -16,14 +16,14 @@ pub(crate) fn region(panel: &Panel, send: &Callback<Command>) -> Html {
         }
         Extent::CountOnly => ("attacks is-brief", &[][..]),
     };
-    let tone = if score.has_lost { "is-lost" } else { "is-survived" };
+    let tone = style(score.outcome()).0;
     html! {
         <section {class} aria-label={*title}>
             <h2>{ *title }{ " " }<em class={classes!((!score.rows.is_empty()).then_some(tone))}>{ score.summary() }</em></h2>
             if !rows.is_empty() {
                 <ol>{ for rows.iter().map(row) }</ol>
             }
-            { next.as_ref().map(|offer| buttons("next-attack", next_button(offer, send), Html::default())).unwrap_or_default() }
+            { guide.as_ref().map(|guide| buttons("next-attack", what_to_watch(guide), next_button(guide, send), Html::default())).unwrap_or_default() }
         </section>
     }
 }
@@ -44,14 +44,14 @@ pub(crate) fn ending(ending: &Ending, send: &Callback<Command>) -> Html {
             <h1 class="headline">{ survived }{ " " }<span>{ lost }</span></h1>
             <ol>{ for rows.iter().map(row) }</ol>
             if let Some(note) = note { <p>{ note }</p> }
-            { buttons("ways-on", compare, others) }
+            { buttons("ways-on", Html::default(), compare, others) }
         </section>
     }
 }
 
 /// Renders the last row of both. *Next* and its successor are one element, which keeps the focus.
-fn buttons(class: &'static str, main: Html, others: Html) -> Html {
-    html! { <div {class}>{ main }{ others }</div> }
+fn buttons(class: &'static str, before: Html, main: Html, others: Html) -> Html {
+    html! { <div {class}><>{ before }</>{ main }<>{ others }</></div> }
 }
 
 /// Renders the line that names a sandbox, with the way out of it.
@@ -65,21 +65,48 @@ pub(crate) fn sandbox(title: &str, send: &Callback<Command>) -> Html {
 }
 
 fn row(row: &Row) -> Html {
-    let (class, spoken) = match row.outcome {
-        Outcome::Open => ("is-open", "no result yet"),
-        Outcome::Survived => ("is-survived", "survived"),
-        Outcome::Lost => ("is-lost", "money lost"),
-    };
+    let (class, spoken) = style(row.outcome);
     html! {
-        <li {class}><i role="img" aria-label={spoken}></i><b>{ &row.description }</b>{ " " }<span>{ &row.result }</span></li>
+        <li {class}>
+            <i role="img" aria-label={spoken}></i><b>{ &row.description }</b>{ " " }<span>{ &row.result }</span>
+            if row.is_elsewhere {
+                { " " }<small>{ "(in another, unsaved bank)" }</small>
+            }
+        </li>
     }
 }
 
-fn next_button(offer: &Offer, send: &Callback<Command>) -> Html {
-    let onclick = offer.command.clone().map(|command| press(send, command));
+/// Returns an outcome's CSS class, and its name for screen readers.
+fn style(outcome: Outcome) -> (&'static str, &'static str) {
+    match outcome {
+        Outcome::Open => ("is-open", "undecided"),
+        Outcome::Survived => ("is-survived", "survived"),
+        Outcome::Lost => ("is-lost", "money lost"),
+    }
+}
+
+fn what_to_watch(guide: &Guide) -> Html {
+    let bar = |step: usize| {
+        let class =
+            classes!((step < guide.done).then_some("done"), (step == guide.done).then_some("here"));
+        html! { <i {class}></i> }
+    };
     html! {
-        <button type="button" aria-disabled={onclick.is_none().then_some("true")} {onclick}>
-            <span>{ "Next" }</span>{ " " }<b>{ &offer.label }</b>
+        <>
+            <p class="guide-count"><b>{ guide.count() }</b><span aria-hidden="true">{ for (0..SEQUENCE.len()).map(bar) }</span></p>
+            <p class="guide-watch" id="guide-watch">{ &guide.watch }</p>
+        </>
+    }
+}
+
+fn next_button(guide: &Guide, send: &Callback<Command>) -> Html {
+    let onclick = guide.offer.as_ref().map(|(_, command)| press(send, command.clone()));
+    html! {
+        <button type="button" aria-describedby="guide-watch" aria-disabled={onclick.is_none().then_some("true")} {onclick}>
+            { "Next" }
+            if let Some((label, _)) = &guide.offer {
+                { ": " }<b>{ label }</b>
+            }
         </button>
     }
 }

@@ -3,6 +3,7 @@
 use super::attack::Attack;
 use super::plan::{Stage, Step, has_all_members};
 use super::result::has_payments;
+use super::watch;
 use crate::model::queries::actions::{can_afford, default_payment, minority_partition, pay};
 use crate::model::queries::awaited::settled_leader;
 use crate::model::queries::running;
@@ -24,7 +25,7 @@ macro_rules! kinds {
     };
 }
 
-kinds!(Payment, Crash, Partition, PowerCut, Forgery, Lie, RuleOff, RuleOn);
+kinds!(Payment, Crash, Partition, Heal, PowerCut, Forgery, Lie, RuleOff, RuleOn);
 
 /// Everything that tells one part from the others.
 pub(super) struct Definition {
@@ -35,8 +36,8 @@ pub(super) struct Definition {
     /// Returns its first step, or `None` while it waits for the bank. A part has no strike if its
     /// sandbox plays by itself.
     pub strike: Option<fn(&Simulation) -> Option<Strike>>,
-    /// The words of *Next* after the last step.
-    pub watching: &'static str,
+    /// Says what to watch, before the press and whenever the plan has nothing newer to say.
+    pub preview: fn(&World) -> String,
     /// Says whether it has ended, given whether its row has its result.
     pub is_over: fn(&World, bool) -> bool,
     /// Says whether a fault counts as this part, even if the visitor has made it by hand.
@@ -61,6 +62,8 @@ pub(super) enum Role {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Bank {
     Own,
+    /// The bank that the part before has left on screen.
+    Shown,
     /// The visitor's bank, or an example if that one cannot take the attack.
     OwnIfSound,
     /// A copy of the visitor's bank, or such an example.
@@ -74,15 +77,13 @@ pub(super) enum Bank {
 impl Kind {
     pub(super) fn definition(self) -> Definition {
         const ATTACK: Role = Role::Attack { caveat: None };
-        const FOLLOWING: &str = "Following the payment…";
-        const STARTING: &str = "Starting from the disks…";
         match self {
             Self::Payment => Definition {
                 offer: |world| default_payment(world).map(|(words, _)| words).unwrap_or_default(),
                 role: Role::Opening,
                 bank: Bank::Own,
                 strike: Some(|bank| Some((Stage::Watching, Step::Act(vec![pay(bank.world())?.1])))),
-                watching: FOLLOWING,
+                preview: watch::payment,
                 is_over: |world, _| is_answered(world),
                 is_shown_by: |_| false,
             },
@@ -91,8 +92,8 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
                 strike: Some(crash),
-                watching: FOLLOWING,
-                is_over: |world, has_result| has_result && is_answered(world),
+                preview: watch::crash,
+                is_over: |_, has_result| has_result,
                 is_shown_by: |fault| {
                     matches!(fault.action, ActionKind::Crash { .. }) && !fault.is_power_cut
                 },
@@ -102,8 +103,8 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
                 strike: Some(partition),
-                watching: FOLLOWING,
-                is_over: |world, has_result| has_result && is_answered(world),
+                preview: watch::partition,
+                is_over: |_, has_result| has_result,
                 is_shown_by: |fault| {
                     matches!(
                         fault.action,
@@ -111,12 +112,26 @@ impl Kind {
                     )
                 },
             },
+            Self::Heal => Definition {
+                offer: |_| "heal the network".into(),
+                role: Role::Sequel(Self::Partition),
+                bank: Bank::Shown,
+                strike: Some(|_| Some((Stage::Watching, Step::Act(vec![Action::Heal])))),
+                preview: watch::heal,
+                // Without a fork there is no result, and without a majority there is nothing to wait for.
+                is_over: |world, _| {
+                    settled_leader(world, None).is_some()
+                        || world.view().connected_voters().is_empty()
+                        || world.load().is_on()
+                },
+                is_shown_by: |_| false,
+            },
             Self::PowerCut => Definition {
                 offer: |_| "cut the power".into(),
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
                 strike: Some(cut_power),
-                watching: STARTING,
+                preview: watch::power_cut,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| fault.is_power_cut,
             },
@@ -125,7 +140,7 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::Copy { needs_signatures: false },
                 strike: Some(forge),
-                watching: STARTING,
+                preview: watch::forgery,
                 // The server has reacted at once, and the Tamper panel holds the clock.
                 is_over: |_, _| true,
                 is_shown_by: |fault| matches!(fault.action, ActionKind::Edit { .. }),
@@ -139,7 +154,7 @@ impl Kind {
                 },
                 bank: Bank::Copy { needs_signatures: true },
                 strike: Some(lie),
-                watching: "Asking the liar to lead…",
+                preview: watch::lie,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| matches!(fault.action, ActionKind::Lie { .. }),
             },
@@ -148,7 +163,7 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::LosingReply(Rules::ALL_ON.without(Rule::ExactlyOnce)),
                 strike: None,
-                watching: FOLLOWING,
+                preview: watch::rule_off,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |_| false,
             },
@@ -156,6 +171,7 @@ impl Kind {
                 offer: |_| "repeat that with the rule on".into(),
                 role: Role::Sequel(Self::RuleOff),
                 bank: Bank::LosingReply(Rules::ALL_ON),
+                preview: watch::rule_on,
                 ..Self::RuleOff.definition()
             },
         }
@@ -163,6 +179,10 @@ impl Kind {
 
     pub(super) fn is_counted(self) -> bool {
         matches!(self.definition().role, Role::Attack { .. })
+    }
+
+    pub(crate) fn stays_in_bank(self) -> bool {
+        self.definition().bank == Bank::Shown
     }
 
     pub(super) fn loses_reply(self) -> bool {

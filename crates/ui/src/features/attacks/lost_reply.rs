@@ -1,7 +1,7 @@
 //! The last attack of the sequence: the reply to a payment is dropped, so the client asks again.
 //! Without the rule that executes each request only once, it then pays twice.
 
-use super::result::NO_LOSS;
+use super::finding::Finding;
 use super::{Kind, Outcome, Row};
 use crate::model::queries::actions::pay;
 use raftbank_bank::bank::Verdict;
@@ -38,31 +38,21 @@ pub(super) fn kind(world: &World) -> Kind {
     if world.config().rules.is_on(Rule::ExactlyOnce) { Kind::RuleOn } else { Kind::RuleOff }
 }
 
-/// Builds the row of the dropped reply. The caller replaces its result if money `is_lost`.
-pub(super) fn row(world: &World, is_lost: bool) -> Row {
-    let kind = kind(world);
-    let description = match kind {
+pub(super) fn description(world: &World) -> &'static str {
+    match kind(world) {
         Kind::RuleOn => "You dropped the same reply.",
         _ => "You switched off a rule, and dropped a reply.",
-    };
+    }
+}
+
+/// Finds the result of the dropped reply, once the payment has its answer and has cost no money.
+pub(super) fn finding(world: &World) -> Finding {
     let payment =
         world.clients().flat_map(|client| client.requests()).min_by_key(|state| state.submitted_at);
-    let (outcome, result, is_complete) = match payment {
-        Some(state) if state.status == Status::Pending => {
-            (Outcome::Open, "Alice has no reply, so she asks again.", false)
-        }
-        Some(state) if kind == Kind::RuleOn && state.attempts > 1 => {
-            (Outcome::Survived, "With the rule on, Alice asked again and paid once.", !is_lost)
-        }
-        _ => (Outcome::Survived, NO_LOSS, is_lost && kind == Kind::RuleOff),
-    };
-    let completes = is_complete.then_some(kind);
-    Row {
-        id: None,
-        completes,
-        is_lie: false,
-        description: description.into(),
-        result: result.into(),
-        outcome,
+    let has_retried = payment.is_some_and(|state| state.attempts > 1);
+    if has_retried && kind(world) == Kind::RuleOn {
+        Finding::RetryRecognized
+    } else {
+        Finding::NoLoss
     }
 }

@@ -1,8 +1,8 @@
 //! *Your attacks*: each attack with its result, their count, and the button *Next*.
 //!
 //! An attack is a fault among the run's recorded actions, so automatic payments (the load) and
-//! random faults do not count. The [`Score`] is derived from the moment that is shown, and
-//! therefore follows time travel and branches. A [`Campaign`] holds only what a run cannot know.
+//! random faults do not count. The [`Score`] is that of the moment that is shown, so it follows
+//! time travel and branches. A [`Campaign`] holds only what a run cannot know.
 //!
 //! *Next* leads through a [`Sequence`] of attacks. Each is defined in `definition`, and a [`Plan`]
 //! carries it out. The visitor's own bank gets only what Raft tolerates. Everything else happens in a
@@ -13,8 +13,11 @@ mod attack;
 pub(crate) mod component;
 mod definition;
 mod ending;
+mod finding;
+mod guide;
+mod harm;
+mod judge;
 mod lost_reply;
-mod offer;
 mod plan;
 mod reload;
 mod result;
@@ -23,21 +26,22 @@ mod score;
 mod sequence;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+mod watch;
 
 pub(crate) use definition::{Kind, SEQUENCE};
 pub(crate) use ending::Ending;
-pub(crate) use offer::Offer;
+pub(crate) use guide::Guide;
 pub(crate) use plan::{Plan, Step};
 pub(crate) use sandbox::Sandbox;
 pub(crate) use score::{Outcome, Row, Score};
 pub(crate) use sequence::Sequence;
 
 use crate::features::sidebar::announce;
+use judge::{Judge, Scope};
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventId;
 use reload::{Before, Note};
-use score::Scope;
 
 /// The number of results that are remembered as announced.
 const HEARD_MAX: usize = 32;
@@ -48,6 +52,7 @@ pub(crate) struct Campaign {
     /// The progress of *Next*. A sandbox reports to the sequence of the visitor's own bank.
     pub sequence: Sequence,
     pub plan: Option<Plan>,
+    judge: Judge,
     /// The attacks before this run began.
     earlier: Score,
     /// The bank before the reload that began this run, until the two have been compared.
@@ -73,7 +78,7 @@ pub(crate) enum Attacker {
 pub(crate) struct Panel {
     pub title: &'static str,
     pub score: Score,
-    pub next: Option<Offer>,
+    pub guide: Option<Guide>,
     pub extent: Extent,
 }
 
@@ -132,7 +137,10 @@ impl Campaign {
         if let Some(row) = self.before_reload.as_ref().map(|before| before.compare(branches)) {
             // Once the reload's result is known, it is kept with the earlier attacks. It could not
             // be derived again, because the invariant checkers forget old balances.
-            start.add(row.clone());
+            if row.outcome == Outcome::Survived && !start.has_lost {
+                start.conclude();
+            }
+            start.add(&[&row]);
             if row.outcome != Outcome::Open {
                 self.sequence.record_reload(row);
                 self.earlier = start.clone();
@@ -142,9 +150,9 @@ impl Campaign {
         let scope = Scope {
             subject: if attacker == Attacker::Visitor { "You" } else { "Somebody" },
             sandbox,
-            elsewhere: self.sequence.survived_elsewhere(),
+            elsewhere: self.sequence.rows_elsewhere(),
         };
-        self.score = start.with_run(branches, scope);
+        self.score = self.judge.score(start, branches, &scope);
         if branches.is_live_now() {
             self.live = self.score.clone();
         }
@@ -155,6 +163,7 @@ impl Campaign {
         let mut results: Vec<(Kind, Row)> = Vec::new();
         for row in self.live.rows.iter().rev() {
             if let Some(kind) = row.completes
+                && !row.is_elsewhere
                 && sandbox.is_none_or(|sandbox| sandbox.is_for(kind))
                 && results.iter().all(|(newer, _)| *newer != kind)
             {
@@ -189,13 +198,13 @@ impl Campaign {
         Some(sentences.join(" "))
     }
 
-    /// Builds the region without its offer, unless there is nothing to list or to invite.
+    /// Builds the region without its guide, unless there is nothing to list or to invite.
     pub(crate) fn panel(&self, attacker: Attacker) -> Option<Panel> {
         let title = match attacker {
             Attacker::Visitor => "Your attacks",
             Attacker::Unknown if self.score.rows.is_empty() => return None,
             Attacker::Unknown => "Attacks in this run",
         };
-        Some(Panel { title, score: self.score.clone(), next: None, extent: Extent::List })
+        Some(Panel { title, score: self.score.clone(), guide: None, extent: Extent::List })
     }
 }

@@ -35,7 +35,7 @@ pub(crate) enum Step {
 #[derive(Debug)]
 pub(crate) struct Plan {
     pub kind: Kind,
-    stage: Stage,
+    pub(super) stage: Stage,
     steps: u32,
     begun_at: Time,
     /// The real time of the last step, in milliseconds.
@@ -62,18 +62,6 @@ impl Plan {
         let is_scripted = kind.definition().strike.is_none();
         let stage = if is_scripted { Stage::Watching } else { Stage::Preparing };
         Self { kind, stage, steps: 0, begun_at: world.now(), stepped_at_ms: 0.0 }
-    }
-
-    /// Says what is going on, in the words of the button.
-    pub(super) fn activity(&self) -> &'static str {
-        match self.stage {
-            Stage::Preparing => "Waiting for the servers…",
-            Stage::Dark(_) => "The power is off…",
-            Stage::RealBlock(_) => "Changing the amount…",
-            Stage::ForgedBlock => "Writing it to the disk…",
-            Stage::Lying(_) => "It pretends to store a block…",
-            Stage::Watching => self.kind.definition().watching,
-        }
     }
 
     /// Whether the plan can go on after an action of the visitor. It would undo anything but a
@@ -128,7 +116,7 @@ impl Plan {
     fn due(&mut self, simulation: &Simulation, has_result: bool) -> Option<Step> {
         let world = simulation.world();
         let (stage, step) = match &self.stage {
-            Stage::Preparing => match remedies(world) {
+            Stage::Preparing => match remedies(self.kind, world) {
                 none if none.is_empty() => {
                     self.kind.definition().strike.and_then(|strike| strike(simulation))?
                 }
@@ -159,8 +147,11 @@ impl Plan {
 }
 
 /// Returns the actions that heal the network, and bring back every member that is down or paused.
-/// A repair discards data, so it is left to the visitor.
-pub(super) fn remedies(world: &World) -> Vec<Action> {
+/// They come before a part of this kind. A repair discards data, so it is left to the visitor.
+pub(super) fn remedies(kind: Kind, world: &World) -> Vec<Action> {
+    if kind.stays_in_bank() {
+        return Vec::new();
+    }
     let members = members(world);
     let actions = members.all().filter_map(|id| remedy(world, id)).map(|remedy| remedy.action);
     let heal = is_cut(world).then_some(Action::Heal);

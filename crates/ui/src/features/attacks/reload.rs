@@ -4,12 +4,12 @@
 //! answers. So a note carries the score across, with the balances that the bank must recover.
 
 use super::Sequence;
-use super::result::{recovered, standstill};
+use super::result::{is_answered, is_working, recovered};
 use super::score::{Outcome, Row, Score};
 use crate::compat::stored;
 use crate::features::sidebar::Headline;
 use crate::text::prose::block;
-use raftbank_bank::base::{Identity, Index};
+use raftbank_bank::base::{Identity, Index, Time};
 use raftbank_sim::check::Balances;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Simulation, World};
@@ -60,30 +60,25 @@ impl Before {
         let world = branches.shown().world();
         let committed = branches.shown().checkers().committed();
 
-        // The commit index on the disks may be behind, so a shorter committed chain is no loss yet.
-        // Once a leader has committed a block of its own term, everything that survived is
-        // committed, and the comparison need not wait for the old height.
-        let first_leader = branches.viewed().history().leader_spans().iter().next();
-        let tip = committed.block(committed.height());
-        let has_committed = first_leader.zip(tip).is_some_and(|(led, tip)| tip.term() >= led.term);
-        let height = if has_committed { self.height.min(committed.height()) } else { self.height };
+        let row = Row::open(ROW_ID, "You cut the power with a reload.");
 
-        // The balances at that height are unknown until the restarted bank has committed that far.
-        let (outcome, result) = match committed.balances_at(height).map(amounts) {
-            Some(balances) if balances == self.balances => {
-                (Outcome::Survived, recovered(committed, height))
+        // Servers that have committed different chains have no balances to compare.
+        if !branches.shown().checkers().is_clean()
+            || !is_working(world)
+            || !is_answered(world, Time::ZERO)
+        {
+            return row;
+        }
+
+        // By now everything that has survived is committed, even if the chain is shorter than before.
+        let height = self.height.min(committed.height());
+        match committed.balances_at(height).map(amounts) {
+            Some(balances) if balances != self.balances => {
+                row.lost(format!("The disks did not keep the balances of {}.", block(self.height)))
             }
-            Some(_) => {
-                let last = block(self.height);
-                (Outcome::Lost, format!("The disks did not keep the balances of {last}."))
-            }
-            None => {
-                let waiting = || "The servers have not confirmed their chain yet.".to_owned();
-                (Outcome::Open, standstill(world, &Headline::of(world)).unwrap_or_else(waiting))
-            }
-        };
-        let description = "You cut the power with a reload.".to_owned();
-        Row { id: Some(ROW_ID), completes: None, is_lie: false, description, result, outcome }
+            Some(_) => row.survived(&recovered(committed, height)),
+            None => row,
+        }
     }
 }
 

@@ -4,7 +4,7 @@ use super::definition::Bank;
 use super::{Kind, Sequence, lost_reply};
 use crate::features::sidebar::rules;
 use crate::model::queries::actions::pay;
-use crate::model::queries::repair::needs_repair;
+use crate::model::queries::repair::is_damaged;
 use crate::model::queries::{lies, members};
 use raftbank_bank::base::{Rule, Rules, Span, Time};
 use raftbank_sim::sim::history::History;
@@ -39,7 +39,7 @@ impl Sandbox {
     /// can take it without risk.
     pub(crate) fn needed(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<Self> {
         let source = match (kind.definition().bank, obstacle(kind, own, sequence)) {
-            (Bank::Own, _) | (Bank::OwnIfSound, None) => return None,
+            (Bank::Own | Bank::Shown, _) | (Bank::OwnIfSound, None) => return None,
             (Bank::LosingReply(_), _) => Source::Example,
             (Bank::OwnIfSound | Bank::Copy { .. }, Some(reason)) => Source::Substitute(reason),
             (Bank::Copy { .. }, None) => Source::Copy { actions: own.world().actions().len() },
@@ -74,13 +74,17 @@ impl Sandbox {
         }
     }
 
+    pub(super) fn is_substitute(self) -> bool {
+        matches!(self.source, Source::Substitute(_))
+    }
+
     /// Whether its first fault is the loss of a reply.
     pub(super) fn loses_reply(self) -> bool {
         self.kind.is_some_and(Kind::loses_reply)
     }
 
     pub(super) fn is_for(self, kind: Kind) -> bool {
-        self.kind == Some(kind) || kind.loses_reply()
+        self.kind == Some(kind) || kind.stays_in_bank() || kind.loses_reply()
     }
 
     /// Returns the number of actions that it has taken over from the visitor's bank.
@@ -101,7 +105,7 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
         (!rules::are_safe(world.config().rules), "lacks a rule"),
         (has_liar, "has a liar"),
         (!own.checkers().is_clean(), "has violated an invariant"),
-        (world.nodes().any(|(id, _)| needs_repair(world, id)), "has a damaged disk"),
+        (world.nodes().any(|(id, _)| is_damaged(world, id)), "has a damaged disk"),
         (world.load().is_on(), "has automatic payments"),
         (world.chaos() != Chaos::Off, "has random faults"),
         (needs_signatures && world.setup().keys.is_none(), "signs nothing"),

@@ -3,9 +3,9 @@
 use super::definition::Role;
 use super::result::has_payments;
 use super::{Kind, Outcome, Row, SEQUENCE};
-use crate::model::queries::actions::pay;
+use crate::model::queries::actions::{is_cut, pay};
 use raftbank_bank::bank::Operation;
-use raftbank_sim::sim::Simulation;
+use raftbank_sim::sim::{Chaos, Simulation, World};
 use serde::{Deserialize, Serialize};
 
 /// The parts that are finished. An attack that the visitor has made by hand counts too.
@@ -35,20 +35,28 @@ impl Sequence {
         self.finished.push(Finished { kind, row, was_in_sandbox, left_at: None });
     }
 
-    /// Returns the part to offer, given the visitor's `own` bank. `None` means the ending.
-    pub(crate) fn next(&self, own: &Simulation) -> Option<Kind> {
+    /// Returns the part to offer, given the visitor's `own` bank and the one that is `shown`. `None`
+    /// means the ending.
+    pub(crate) fn next(&self, own: &Simulation, shown: &World) -> Option<Kind> {
         let mut requests = own.world().clients().flat_map(|client| client.requests());
         let needs_payment = self.finished.is_empty()
             && !self.has_stalled
             && pay(own.world()).is_some()
             && requests.all(|state| state.request.operation == Operation::Balance)
             && !has_payments(own);
-        if needs_payment { Some(Kind::Payment) } else { self.next_attack() }
+        match self.next_attack() {
+            _ if needs_payment => Some(Kind::Payment),
+            // The visitor or a reload may have healed the network already.
+            Some(Kind::PowerCut) if is_cut(shown) && shown.chaos() == Chaos::Off => {
+                Some(Kind::Heal)
+            }
+            next => next,
+        }
     }
 
     fn next_attack(&self) -> Option<Kind> {
         let mut attacks =
-            SEQUENCE.iter().copied().filter(|kind| kind.definition().role != Role::Opening);
+            SEQUENCE.iter().copied().filter(|kind| !matches!(kind, Kind::Payment | Kind::Heal));
         attacks.find(|kind| self.get(*kind).is_none())
     }
 
@@ -56,18 +64,15 @@ impl Sequence {
         self.finished.iter().find(|finished| finished.kind == kind)
     }
 
-    /// Records a result, and returns whether it is news. One from a sandbox comes with the turn at
-    /// which the visitor's own run was left.
+    /// Records a part's first result, and returns whether it is that. One from a sandbox comes with the
+    /// turn at which the visitor's own run was left.
     pub(crate) fn record(&mut self, kind: Kind, row: Row, left_at: Option<u64>) -> bool {
-        let row = Some(Row { id: None, completes: None, ..row });
-        let new = Finished { kind, row, was_in_sandbox: left_at.is_some(), left_at };
-        match self.finished.iter_mut().find(|old| old.kind == kind) {
-            // A sandbox's result is kept nowhere else, so an attack by hand does not replace it.
-            Some(old) if *old == new || old.was_in_sandbox != new.was_in_sandbox => return false,
-            Some(old) => *old = new,
-            None => self.finished.push(new),
+        let is_first = self.get(kind).is_none();
+        if is_first {
+            let row = Some(Row { id: None, completes: None, ..row });
+            self.finished.push(Finished { kind, row, was_in_sandbox: left_at.is_some(), left_at });
         }
-        true
+        is_first
     }
 
     /// Takes a reload for the power cut, if that is on offer. An earlier one may be an accident.
@@ -77,15 +82,12 @@ impl Sequence {
         }
     }
 
-    /// Returns the rows that sandboxes add to the list of the visitor's own run, each with its turn
-    /// there. Money that a sandbox has lost is not that bank's.
-    pub(super) fn survived_elsewhere(&self) -> Vec<(u64, Row)> {
-        let attacks = self.finished.iter().filter(|finished| finished.kind.is_counted());
-        let listed = attacks.filter_map(|finished| {
-            let turn = finished.left_at?;
-            let mut row = finished.row.clone().filter(|row| row.outcome == Outcome::Survived)?;
-            row.result += " That was in another, unsaved bank.";
-            Some((turn, row))
+    /// Returns the rows that sandboxes add to the list of the visitor's own run, each with its turn there.
+    pub(super) fn rows_elsewhere(&self) -> Vec<(u64, Row)> {
+        let listed = self.finished.iter().filter_map(|finished| {
+            let row =
+                Row { is_elsewhere: true, completes: Some(finished.kind), ..finished.row.clone()? };
+            Some((finished.left_at?, row))
         });
         listed.collect()
     }

@@ -145,10 +145,7 @@ impl Visit {
 
 #[test]
 fn a_partition_says_whether_the_chain_forked() {
-    for (wait_ms, ending) in [
-        (0, "block reached no majority."),
-        (2_000, "stopped leading before it could fork the chain."),
-    ] {
+    for (wait_ms, ending) in [(0, "block reached no majority."), (2_000, "s later.")] {
         let mut visit = Visit::new(5, 42);
         visit.press(PAY);
         visit.run(1_000);
@@ -159,39 +156,46 @@ fn a_partition_says_whether_the_chain_forked() {
         assert!(result.ends_with(ending), "{result}");
         visit.act("heal");
         visit.run(3_000);
-        assert_eq!(visit.result(), result, "healing changes no result");
+        assert!(visit.panel().score.rows[0].result.replace('\u{a0}', " ").ends_with(ending));
+        assert_eq!(visit.result().contains("The leader replaced block 3 on"), wait_ms == 0);
     }
 }
 
 #[test]
-fn a_bank_without_a_majority_says_what_it_needs() {
-    let mut visit = Visit::new(5, 42);
-    let followers = visit.followers();
-    let endings = [
-        "leads a majority.",
-        "leads a majority.",
-        "Nothing can be committed until one more server is up.",
-        "Nothing can be committed until two more servers are up.",
-    ];
-    for (follower, ending) in followers.iter().zip(endings) {
-        visit.act(&format!("crash {follower}"));
-        assert!(visit.result().ends_with(ending), "{:?}", visit.newest());
+fn an_attack_that_stops_the_bank_is_survived_only_once_that_works_again() {
+    for is_reloaded in [false, true] {
+        let mut visit = Visit::new(5, 42);
+        let followers = visit.followers();
+        for follower in &followers {
+            visit.act(&format!("crash {follower}"));
+            visit.run(1_000);
+        }
+        assert_eq!(visit.summary(), "2 survived, 2 undecided");
+
+        if is_reloaded {
+            visit.reload_with(visit.world().disks());
+        } else {
+            followers.iter().for_each(|id| visit.act(&format!("restart {id}")));
+        }
+        visit.run(2_000);
+        assert_eq!(
+            visit.summary(),
+            format!("{} survived, no money lost", 4 + u8::from(is_reloaded))
+        );
     }
-    assert_eq!(visit.summary(), "4 survived, no money lost");
 }
 
 #[test]
-fn the_moves_that_build_one_partition_are_one_attack() {
+fn a_further_cut_leaves_the_result_of_a_partition_alone() {
     let mut visit = Visit::new(5, 42);
-    for groups in ["S1 | S2 S3 S4 S5", "S1 S3 | S2 S4 S5", "S1 S3 | S2 S4 | S5"] {
-        visit.act(&format!("partition {groups}"));
-        visit.run(200);
-    }
-    assert!(visit.result().starts_with("You split the network into three groups. Nothing can"));
-    assert_eq!(visit.summary(), "1 survived, no money lost");
-    visit.act("heal");
-    visit.act("partition S1 | S2 S3 S4 S5");
-    assert_eq!(visit.panel().score.rows.len(), 2);
+    visit.press(PARTITION);
+    visit.press(PAY);
+    visit.result();
+    let shown = visit.panel().score.rows.remove(0);
+    visit.act("partition S1 S2 | S3 S4 | S5");
+    visit.run(2_000);
+    assert_eq!(visit.panel().score.rows[0], shown);
+    assert_eq!(visit.summary(), "1 survived, 1 undecided");
 }
 
 #[test]
@@ -257,7 +261,7 @@ fn undoing_a_forgery_is_no_attack_and_forging_every_copy_loses_money() {
     };
     let server = visit.followers()[0];
     let undo = forge(&mut visit, server);
-    assert!(visit.newest().1.ends_with("reads its disk when it restarts."));
+    assert!(visit.newest().1.ends_with("No result yet."));
     undo.into_iter().for_each(|action| visit.apply(action));
     visit.act(&format!("restart {server}"));
     assert_eq!(visit.summary(), "1 survived, no money lost");
@@ -265,8 +269,7 @@ fn undoing_a_forgery_is_no_attack_and_forging_every_copy_loses_money() {
     for server in ServerId::first(3) {
         forge(&mut visit, server);
     }
-    assert_eq!(visit.summary(), "3 survived, 10 coins lost");
-    assert!(visit.newest().1.contains("No server still has Alice’s payment"));
+    assert_eq!(visit.summary(), "1 survived, money lost");
 }
 
 #[test]

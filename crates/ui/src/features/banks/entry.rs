@@ -38,6 +38,9 @@ pub(crate) struct Entry {
     /// The committed balances. A bank that cannot be read has none.
     pub balances: Vec<(String, u64)>,
     pub payments: PaymentCount,
+    /// The bank of which this is a copy from before a forgery or a lie, until the copy is opened.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub copy_of: Option<BankId>,
 }
 
 /// The number of committed payments that moved money.
@@ -90,6 +93,10 @@ impl Entry {
 
         // Only the blocks since the last update are counted. A snapshot may have replaced some.
         let payments = &mut self.payments;
+        // The blocks that were counted may not be those of the chain that a broken bank goes on with.
+        if diverged.is_some_and(|server| server.base() == Index::ZERO) {
+            *payments = PaymentCount::default();
+        }
         let uncounted = payments.up_to.saturating_add(1);
         let base = diverged.map_or(committed.base(), Server::base).0;
         payments.has_gap |= uncounted < base;

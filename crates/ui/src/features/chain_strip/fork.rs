@@ -3,7 +3,7 @@
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::{Held, Log};
 use crate::model::queries::main_chain::{MainChain, leader_of};
-use crate::model::queries::{divergence, is_paid_in};
+use crate::model::queries::{divergence, is_paid_in, rules};
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::Block;
@@ -152,7 +152,7 @@ impl Fork {
 
         // A fork without blocks is a deposed leader that is still mining its first.
         let Some(first) = self.blocks.first() else {
-            return "This leader has not heard of the later term yet.".to_owned();
+            return "A second leader is mining a rival block.".to_owned();
         };
 
         // A leader makes one block for each index, so two in one term mean tampering, a lie or a
@@ -169,17 +169,19 @@ impl Fork {
         }
 
         // If a client's retry has been committed meanwhile, discarding the fork loses no payment.
-        let will = will_or_may(world, first);
+        let will =
+            if rules::are_safe(world.config().rules) { will_or_may(world, first) } else { "may" };
         let mut payments = first.body().transactions.iter();
         let paid_in =
             payments.find_map(|payment| main.payment_of(payment.id, main.committed_height()));
         if let Some(paid) = paid_in {
+            let other = if paid == index { "the other " } else { "" };
             let copy = match self.servers[..] {
                 [only] => format!("{only}’s copy"),
                 _ => "This block".to_owned(),
             };
             return format!(
-                "The same payment is already committed in block {paid}. {copy} {will} be discarded."
+                "The same payment is already committed in {other}block {paid}. {copy} {will} be discarded."
             );
         }
         let when = if is_cut(world) {

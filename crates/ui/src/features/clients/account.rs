@@ -1,5 +1,6 @@
 //! Reads one client's balance and recent activity from the committed chain and its own requests.
 
+use crate::model::queries::repair::may_be_whole;
 use crate::model::queries::{divergence, refusals};
 use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
 use raftbank_bank::base::{AccountId, ClientId, Index, Time};
@@ -17,7 +18,7 @@ const OPENING_BLOCKS_MAX: u64 = 32;
 /// One client's account at the simulation's current moment.
 pub(crate) struct Account<'a> {
     pub id: ClientId,
-    /// The committed balance.
+    /// The committed balance, unless every server’s chain is damaged.
     pub balance: Option<u64>,
     /// The balance on the originally committed chain, if the servers have diverged from that chain,
     /// until the client's next payment.
@@ -102,9 +103,13 @@ impl<'a> Account<'a> {
         let original = |index| committed.balance_at(id.account(), index);
         let reported = |server: &Server| server.committed_ledger().balance(id.account());
         let diverged = divergence::diverged(simulation);
+        let world = simulation.world();
+        let is_unread = !world.nodes().any(|(server, _)| may_be_whole(world, server));
         let account = Self {
             id,
-            balance: diverged.map_or_else(|| original(committed.height()), reported),
+            balance: diverged
+                .map_or_else(|| original(committed.height()), reported)
+                .filter(|_| !is_unread),
             was: None,
             simulation,
             diverged,

@@ -30,8 +30,8 @@ pub enum Line {
 }
 
 impl Account<'_> {
-    /// Returns the lines of the client's card: warnings, then the requests without a reply, then the
-    /// replies to the latest requests.
+    /// Returns the lines of the client's card: warnings, an unseen refusal, the requests without a
+    /// reply, and then the replies to the latest requests.
     pub(crate) fn lines(&self, tampered: Option<&TamperedCopy>) -> Vec<Line> {
         let tampered = tampered.and_then(|copy| {
             let (_, balance) = copy.balances.iter().find(|(client, _)| *client == self.id)?;
@@ -41,19 +41,39 @@ impl Account<'_> {
         let mut waiting = newest_first().filter(|state| state.status == Status::Pending);
         let pending =
             waiting.next().map(|state| Line::Pending(1 + waiting.count(), state.request.operation));
-        let answered = newest_first().filter(|state| state.status != Status::Pending);
+        let refused = self.unseen_refusal();
+        let answered = newest_first()
+            .filter(|state| state.status != Status::Pending && Some(**state) != refused);
         let replies = answered.take(REPLIES).map(|state| Line::of(state));
 
         // A closed card has one line, which a balance check needs for its answer.
         let latest = self.requests.last().map(|state| state.request.operation);
         let was = self.was.filter(|_| latest != Some(Operation::Balance)).map(Line::Was);
-        tampered.into_iter().chain(was).chain(pending).chain(replies).collect()
+        tampered
+            .into_iter()
+            .chain(was)
+            .chain(refused.map(Line::of))
+            .chain(pending)
+            .chain(replies)
+            .collect()
+    }
+
+    /// Returns the latest refused request, until the client makes a new one with that refusal on its
+    /// card. Replies to requests that were already under way do not hide it.
+    fn unseen_refusal(&self) -> Option<&RequestState> {
+        let last_asked_at = self.requests.last()?.submitted_at;
+        self.requests.iter().copied().rfind(|state| {
+            matches!(state.status, Status::Done { at, .. } if at > last_asked_at)
+                && matches!(Line::of(state), Line::Refused(..))
+        })
     }
 
     /// Returns the serial number of the request that the first of these lines is about.
     pub(crate) fn serial_number(&self) -> Option<u64> {
         let waiting = self.requests.iter().rfind(|state| state.status == Status::Pending);
-        waiting.or(self.requests.last()).map(|state| state.request.id.seq)
+        self.unseen_refusal()
+            .or(waiting.or(self.requests.last()).copied())
+            .map(|state| state.request.id.seq)
     }
 }
 
@@ -116,7 +136,7 @@ impl Line {
                 &[format!("refused: {reason}"), reason.into(), "refused".into()]
             }
             Self::Unknown(_) => &[OUTCOME_UNKNOWN.into(), "unknown".into()],
-            Self::Balance(balance, _) => &[format!("balance {balance}"), "answered".into()],
+            Self::Balance(balance, _) => &[format!("was told {balance}"), "answered".into()],
         };
         [&[self.to_string()], shorter].concat()
     }
@@ -137,7 +157,7 @@ impl fmt::Display for Line {
             Self::Unknown(operation) => {
                 write!(f, "{}: unknown, {CHECK_STATEMENT}", request(operation))
             }
-            Self::Balance(balance, index) => write!(f, "balance {balance} at block {index}"),
+            Self::Balance(balance, index) => write!(f, "was told {balance} at block {index}"),
         }
     }
 }

@@ -86,7 +86,7 @@ fn a_balance_stays_first_although_an_earlier_payment_finishes_last() {
     act(&mut simulation, "Alice: transfer Bob 15");
     complete(&mut simulation, &["Alice: balance"]);
     let lines = lines(&simulation, "Alice");
-    assert!(lines[0].starts_with("balance") && lines[1] == "15 to Bob: paid", "{lines:?}");
+    assert!(lines[0].starts_with("was told") && lines[1] == "15 to Bob: paid", "{lines:?}");
 }
 
 #[test]
@@ -103,8 +103,18 @@ fn pending_requests_share_the_first_line() {
     run_ms(&mut simulation, 10_000);
     assert_eq!(
         lines(&simulation, "Alice"),
-        ["3 requests: no reply yet", "500 to Bob: refused, insufficient funds", "1 to Bob: paid"]
+        ["500 to Bob: refused, insufficient funds", "3 requests: no reply yet", "1 to Bob: paid"]
     );
+}
+
+#[test]
+fn a_refusal_stays_first_until_its_client_asks_again() {
+    let mut simulation = bank_after(&[]);
+    act(&mut simulation, "Bob: transfer Alice 150");
+    complete(&mut simulation, &["Bob: balance"]);
+    assert_eq!(lines(&simulation, "Bob")[0], "150 to Alice: refused, insufficient funds");
+    complete(&mut simulation, &["Bob: balance"]);
+    assert!(lines(&simulation, "Bob")[0].starts_with("was told 100"));
 }
 
 #[test]

@@ -122,7 +122,7 @@ impl<'a> BankLayer<'a> {
         }
     }
 
-    /// Chooses a server's caption. A proved lie comes first, then `usual`, then the payments in a
+    /// Chooses a server's caption. A lie comes first, then `usual`, then the payments in a
     /// disputed block that the server holds.
     pub(crate) fn caption_text(
         &self,
@@ -134,6 +134,16 @@ impl<'a> BankLayer<'a> {
             // With a safety rule switched off, even an honest server may contradict itself.
             let did = if lies::is_accused(world, mark.id) { "lied" } else { "signed twice" };
             return Some(CaptionText::new(Tone::Broken, [did.to_owned()]));
+        }
+        if mark.condition.is_up()
+            && world
+                .node(mark.id)
+                .is_some_and(|node| !node.tricks().is_empty() && !node.is_paused())
+        {
+            return Some(CaptionText::new(
+                Tone::Broken,
+                ["told to lie", "liar"].map(str::to_owned),
+            ));
         }
         let indexes = mark.blocks.iter().map(|block| Index(block.height));
         let mut shown = indexes.filter_map(|index| world.server(mark.id)?.block_at(index));

@@ -58,10 +58,15 @@ impl CardText {
             _ => 18.0,
         };
         let has_source = size == CardSize::Full || (size == CardSize::Compact && line.is_none());
-        let source =
-            mark.as_of.map_or("opening balance".to_owned(), |index| format!("as of block {index}"));
+        let source = match (mark.balance, mark.as_of) {
+            (None, _) => vec!["no server can tell".to_owned()],
+            (_, None) => vec!["opening balance".to_owned()],
+            (_, Some(index)) => {
+                vec![format!("in the bank, as of block {index}"), format!("as of block {index}")]
+            }
+        };
         let fits = |text: &String| has_source && tight_width(text, TEXT_MIN) <= room + 4.0;
-        let source = mark.notes().into_iter().chain([source]).find(fits);
+        let source = mark.notes().into_iter().chain(source).find(fits);
         Self { size, is_wide, balance: fit_amount(mark.balance, left, largest), source, line }
     }
 }

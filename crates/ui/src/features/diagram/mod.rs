@@ -24,7 +24,7 @@ mod bank;
 mod blocks;
 mod captions;
 mod cards;
-mod client_card;
+pub(crate) mod client_card;
 mod client_links;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;

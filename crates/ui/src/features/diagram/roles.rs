@@ -22,6 +22,15 @@ pub(super) fn role_caption(
     let is_healthy_leader = activity.is_leader() && !activity.is_blocked_leader();
     let tone = if is_healthy_leader { Tone::Plain } else { Tone::Open };
 
+    // A leader may reach a majority, and yet be rejected by it.
+    if activity.is_blocked_leader() && view.reach(status.id).is_some_and(|reach| reach.is_quorum())
+    {
+        return Some(CaptionText::new(
+            tone,
+            ["leader in an old term", "old leader"].map(str::to_owned),
+        ));
+    }
+
     // A leader's caption says how many servers it reaches. That is a fact about the network, so it
     // counts those too that are in a later term and do not support it.
     let mut status = status.clone();
@@ -60,7 +69,7 @@ pub(super) fn minority(
         [other] if !view.is_cut(id, *other) => {
             vec![format!("reaches only {}", view.server(*other)?.name), "minority".to_owned()]
         }
-        _ => vec!["in a minority".to_owned(), "minority".to_owned()],
+        _ => vec!["minority".to_owned()],
     };
     Some(CaptionText::new(Tone::Open, forms))
 }

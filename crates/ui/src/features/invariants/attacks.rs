@@ -34,6 +34,10 @@ pub(crate) fn check(simulation: &Simulation, record: &Record, score: &Score) -> 
 /// Judges one row. Returns `None` if it names an action, a leader or a server that there is not.
 fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> {
     let world = simulation.world();
+    if row.outcome == Outcome::Lost {
+        return Some(true);
+    }
+
     // A row's id is the turn of its action: the number of steps and actions up to and including it.
     let mut actions = world.actions().iter().zip(1_u64..);
     let (action, _) = actions.find(|(action, count)| Some(action.after_steps + count) == row.id)?;
@@ -48,7 +52,10 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
         later.any(|reign| Some(reign.leader) == server(name) && delay(reign.from.since(at).0))
     };
     Some(match result.split(' ').collect::<Vec<_>>()[..] {
-        _ if row.outcome == Outcome::Lost => true,
+        // This score was made at this moment, so a survival needs a leader now.
+        _ if row.outcome == Outcome::Survived && record.running.values().all(Option::is_none) => {
+            false
+        }
         [name, "was", "elected", seconds, "s", "later.", ref payment @ ..] => {
             let micros = (seconds.parse::<f64>().ok()? * 1e6).round() as u64;
             let mut requests = world.clients().flat_map(|client| client.requests());
@@ -58,15 +65,9 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
             is_elected(name, &|delay| (micros..micros + 100_000).contains(&delay))
                 && (payment.is_empty() || is_paid)
         }
-        ["Only", "the", "disks", ..] => record.running.is_empty(),
-        [payments, _, "was" | "were", "recovered.", ..] => {
+        [payments, _, "was" | "were", "recovered", ..] => {
             record.reigns.iter().any(|reign| reign.from > at)
-                && (payments == "Every"
-                    || payments.parse::<usize>().ok()? <= record.committed.len())
-        }
-        ["There", "is", "no", "new", "leader", "yet."] => {
-            let term = old?.term;
-            !record.reigns.iter().any(|reign| reign.term > term && reign.from >= at)
+                && payments.parse::<usize>().ok()? <= record.committed.len()
         }
         ["The", "chain", "forked.", ..] => {
             let term = old?.term;
@@ -74,32 +75,20 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
                 !record.applied.contains(&hash) && rivals(record, term, index).next().is_some()
             })
         }
-        [name, "took", "over.", ..] => {
-            let old = old?;
-            let has_forked = blocks_of(record, old.term).any(|(index, hash)| {
-                record.mined_blocks.contains(&hash)
-                    && rivals(record, old.term, index).any(|rival| record.applied.contains(&rival))
-            });
-            is_elected(name, &|_| true) && old.until.is_some() && !has_forked
+        ["The", "leader", "replaced", "block", index, ..] => {
+            let index = Index(index.parse().ok()?);
+            record.logged.iter().any(|(_, at, hash)| *at == index && !record.applied.contains(hash))
         }
         [name, "checked", "its", "disk,", ..] => {
             let forged = server(name)?;
             record.refusals.iter().any(|(id, when)| *id == forged && *when >= at)
         }
-        [name, "reads", "its", "disk", ..] => !record.running.contains_key(&server(name)?),
         [name, "own", "signatures", ..] => {
             let liar = server(name.strip_suffix("’s")?)?;
             simulation.checkers().accountability()?.lies().any(|(_, lie)| lie.liar == liar)
         }
-        ["No", "money", "was", "lost,", "and", name, "leads", ..] => {
-            record.running.get(&server(name)?)?.is_some()
-        }
-        ["Nothing", "can", "be", "committed", "until", missing, "more", ..] => {
-            members(world).is_joint() || missing == number(missing_voters(world, record))
-        }
-        ["Nothing", "can", "be", "committed", "until", "a", ..] => is_cut(world),
-        ["Nothing", "can", "be", "committed", ..] | ["No", "money", "was", "lost."] => true,
-        ["No", "leader" | "lie", .., "yet."] => row.outcome == Outcome::Open,
+        ["No", "money", "was", "lost."] => true,
+        ["No", "result", "yet."] => row.outcome == Outcome::Open,
         _ => false,
     })
 }
@@ -125,13 +114,6 @@ fn rivals(record: &Record, term: Term, index: Index) -> impl Iterator<Item = Has
     later.map(|(.., hash)| *hash)
 }
 
-fn missing_voters(world: &World, record: &Record) -> usize {
-    let is_active =
-        |id: &&ServerId| record.running.contains_key(*id) && !world.node(**id).unwrap().is_paused();
-    let active = members(world).voters().iter().filter(is_active).count();
-    votes_needed(world).saturating_sub(active)
-}
-
 #[test]
 fn a_false_result_is_found() {
     let mut rows = 0;
@@ -140,14 +122,13 @@ fn a_false_result_is_found() {
             let Some(row) = page.attacks.rows.last() else { return true };
             for result in [
                 "S1 was elected 999.0 s later.",
-                "Nothing can be committed until nine more servers are up.",
+                "The leader replaced block 99999 on S1.",
                 "S1 did something that no check knows.",
             ] {
                 let row = Row { result: result.into(), outcome: Outcome::Survived, ..row.clone() };
                 let mut score = page.attacks.clone();
                 score.rows = vec![row];
-                let is_joint = members(bank.shown().world()).is_joint();
-                assert!(is_joint || check(bank.shown(), record, &score).is_err(), "{result}");
+                assert!(check(bank.shown(), record, &score).is_err(), "{result}");
             }
             rows += 1;
             false

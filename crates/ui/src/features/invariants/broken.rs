@@ -27,8 +27,6 @@ fn alarm(simulation: &Simulation) -> Checked {
             require!(blame.contains(&server.to_string()), "alarm without {server}: {blame}");
         }
     }
-    let has_past = !simulation.initial_disks().is_empty();
-    require!(!has_past || !blame.starts_with("All the rules"), "alarm after a reload: {blame}");
     Ok(())
 }
 

@@ -8,7 +8,7 @@ use crate::features::clients::Line;
 use crate::features::diagram::BlockState;
 use crate::features::sidebar::{Absence, Claim};
 use crate::features::tracker::RowState;
-use crate::model::queries::members;
+use crate::model::queries::{members, running};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use raftbank_bank::client::Status;
@@ -74,9 +74,13 @@ fn headline(world: &World, record: &Record, page: &Page) -> Checked {
                 is_active(id) && passes(world, id, *leader) && passes(world, *leader, id)
             }
             (None, _) => is_active(id),
-            (Some(Absence::CutOff), Claim::Leads(leader)) => {
-                !passes(world, id, *leader) || !passes(world, *leader, id)
-            }
+            // No server lies between the two.
+            (Some(Absence::CutOff), Claim::Leads(leader)) => world
+                .nodes()
+                .all(|(via, _)| !(passes(world, id, via) && passes(world, via, *leader))),
+            (Some(Absence::CannotReach), Claim::Leads(leader)) => !passes(world, id, *leader),
+            (Some(Absence::CannotHear), Claim::Leads(leader)) => !passes(world, *leader, id),
+            (Some(Absence::OtherChain), _) => record.applied.len() > record.applied_indexes.len(),
             (Some(Absence::CutOff), _) => world
                 .nodes()
                 .any(|(other, _)| !passes(world, id, other) || !passes(world, other, id)),
@@ -98,15 +102,15 @@ fn cards(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
         let is_true = match (card.lines.first(), own().next_back()) {
             (None, latest) => latest.is_none(),
             (Some(Line::Pending(count, _)), _) => *count == waiting,
+            (Some(Line::Refused(..)), _) => own().any(|(_, reply)| {
+                matches!(reply, Some(Verdict::Refused { .. } | Verdict::Invalid { .. }))
+            }),
             (Some(_), _) if waiting > 0 => false,
             (Some(Line::Paid(_)), latest) => {
                 matches!(latest, Some((_, Some(Verdict::Committed { .. }))))
             }
             (Some(Line::Balance(shown, _)), latest) => {
                 matches!(latest, Some((_, Some(Verdict::Balance { committed, .. }))) if committed == shown)
-            }
-            (Some(Line::Refused(..)), latest) => {
-                matches!(latest, Some((_, Some(Verdict::Refused { .. } | Verdict::Invalid { .. }))))
             }
             (Some(Line::Unknown(_)), latest) => {
                 matches!(latest, Some((_, Some(Verdict::Stale { .. }))))
@@ -133,27 +137,29 @@ fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
     let current = tracker.rows.iter().filter(|row| row.state == RowState::Current).count();
     require!(current == usize::from(is_pending), "tracker: {tracker:?}");
     require!(!tracker.status.starts_with("paid") || is_answered, "tracker: {tracker:?}");
+    let holders = record.holders.get(&id).map_or(0, |servers| servers.len());
+    let is_queued =
+        running(world).any(|server| server.mempool().iter().any(|queued| queued.id == id));
+    let number = |word: &str| word.parse::<usize>().unwrap();
     for row in &tracker.rows {
         let is_done = row.state == RowState::Done;
         let is_true = match row.text.split(' ').collect::<Vec<_>>()[..] {
             ["Reply", "delivered", ..] => is_done == is_answered && row.state != RowState::Current,
             ["Waiting", "for", "the", "reply"] => !is_answered,
             ["Committed", ..] => is_done == record.committed.contains(&id),
-            ["Mined", "into", "block", index] if row.state != RowState::Current => {
+            ["Mined" | "Replicated" | "Read" | "Sent", ..] if row.state == RowState::Current => {
+                false
+            }
+            ["Waiting", "to", "be", "mined"] | ["Waiting", "for", "a", "leader"] => is_queued,
+            ["Request", "lost.", ..] => !is_queued && !record.committed.contains(&id),
+            ["Mined", "into", "block", index] => {
                 record.mined.contains(&(id, Index(index.parse().unwrap())))
             }
-            ["Replicated", "to", needed, "of", ..] => {
-                let so_far =
-                    row.note.strip_suffix(" so far").map(|count| count.parse::<usize>().unwrap());
-                let needed: usize = needed.parse().unwrap();
-                let holders = record.holders.get(&id).map_or(0, |servers| servers.len());
-                match so_far {
-                    Some(count) => !is_done && count < needed && count <= holders,
-                    None => is_done && needed <= holders,
-                }
+            ["Replicated", "to", needed, "of", ..] => is_done && number(needed) <= holders,
+            ["Replicating:", "on", count, "of", "the", needed, _] => {
+                !is_done && number(count) < number(needed) && number(count) <= holders
             }
             ["Paid", "again"] => record.commits.iter().filter(|(paid, _)| *paid == id).count() > 1,
-            ["Not", "stored", ..] => world.nodes().any(|(_, node)| !node.tricks().is_empty()),
             _ => true,
         };
         require!(is_true, "tracker’s row {row:?}: {tracker:?}");

@@ -9,7 +9,7 @@ mod broken;
 mod checks;
 mod lessons;
 mod network;
-mod old_records;
+pub(crate) mod old_records;
 mod rare_states;
 mod record;
 mod subjects;

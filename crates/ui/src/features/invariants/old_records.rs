@@ -17,7 +17,7 @@ fn alice() -> ClientId {
 
 /// Starts a bank from the disks that `actions` leave, and from a record in which Alice's first
 /// request, 50 to Carol, has no reply.
-fn with_old_record(actions: &[&str]) -> Simulation {
+pub(crate) fn with_old_record(actions: &[&str]) -> Simulation {
     let rules = Rules::ALL_ON.with(Rule::Signatures);
     let config = Config { servers: 3, difficulty: 0, rules, ..Config::default() };
     let mut old = new_simulation(config.clone(), 1);

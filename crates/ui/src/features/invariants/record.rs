@@ -33,8 +33,6 @@ pub(crate) struct Record {
     pub reigns: Vec<Reign>,
     /// Every block that has been in a log.
     pub logged: Set<(Term, Index, Hash)>,
-    /// The blocks that honest mining has produced.
-    pub mined_blocks: Set<Hash>,
     /// The times at which servers could not read their disks.
     pub refusals: Vec<(ServerId, Time)>,
 }
@@ -103,7 +101,6 @@ impl Record {
             }
             Fact::Committed(index) => self.commit_index = self.commit_index.max(*index),
             Fact::Mined { block, .. } => {
-                self.mined_blocks.insert(block.hash());
                 self.mined.extend(
                     block.body().transactions.iter().map(|payment| (payment.id, block.height())),
                 );

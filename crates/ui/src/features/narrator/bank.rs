@@ -8,10 +8,11 @@ use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
-    ButtonStyle, Footer, FooterButton, Headline, Suggestion, Title, Tone, violation,
+    ButtonStyle, Claim, Footer, FooterButton, Headline, Suggestion, Title, Tone, violation,
 };
 use crate::model::command::Command;
 use crate::model::queries::lies::{is_accused, liars};
+use crate::model::queries::repair::is_damaged;
 use crate::platform::address::Display;
 use crate::widgets::Icon;
 use raftbank_why::Question;
@@ -48,8 +49,11 @@ impl BankState {
     pub(super) fn of(input: &NarrationInput, recovery: Option<&str>, undo: Option<Footer>) -> Self {
         let world = input.simulation.world();
         let headline = Headline::of(world);
-        // A bank stays broken when its alarm is closed.
-        let rebuild = || violation::way_out(input.simulation).filter(|_| input.kind.is_own());
+        let has_stopped = !matches!(headline.leadership, Claim::Leads(_))
+            && world.nodes().any(|(id, _)| is_damaged(world, id));
+        let way_back = input
+            .way_back()
+            .filter(|_| has_stopped || matches!(headline.leadership, Claim::TooDamaged(_)));
         let mut state = Self {
             title: Title::new(Tone::Live, ""),
             headline: if input.looks_back { headline.at(world.now()) } else { headline.now() },
@@ -57,7 +61,8 @@ impl BankState {
             // The report of the recovery goes away with the run's first action.
             news: recovery.filter(|_| world.actions().is_empty()).map(str::to_owned),
             remark: None,
-            way_out: way_out(world, &headline).or_else(rebuild),
+            // A bank stays broken when its alarm is closed.
+            way_out: way_back.or_else(|| way_out(world, &headline)).or_else(|| input.rebuild()),
             footer: if input.looks_back {
                 Footer::new("What you do here begins a new branch.", vec![])
             } else {

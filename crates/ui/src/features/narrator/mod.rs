@@ -17,12 +17,14 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::receipt::Receipt;
 use crate::features::sidebar::{
-    ButtonStyle, Footer, FooterButton, Headline, Notice, Title, Tone, lie, rules, violation,
+    Alarm, ButtonStyle, Footer, FooterButton, Headline, Notice, Suggestion, Title, Tone, lie,
+    rules, violation,
 };
-use crate::model::command::Command;
+use crate::model::command::{BankId, BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
 use crate::platform::address::Display;
+use crate::widgets::Icon;
 use raftbank_bank::base::Set;
 use raftbank_sim::check::Accountability;
 use raftbank_sim::sim::Simulation;
@@ -50,6 +52,8 @@ pub(crate) struct NarrationInput<'a> {
     pub can_save: bool,
     /// The lies and edits that the bank had seen before this run began.
     pub earlier_breaches: &'a Breaches,
+    /// The copy that was kept of this bank before it was tampered with.
+    pub kept_copy: Option<BankId>,
     /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
     pub is_explaining: bool,
 }
@@ -58,6 +62,26 @@ impl NarrationInput<'_> {
     /// Returns the command that leaves the run. An embedded page has no bank to return to.
     fn exit(&self) -> Option<Command> {
         (self.display != Display::Embed).then_some(Command::Return)
+    }
+
+    fn way_back(&self) -> Option<Suggestion> {
+        let open = Command::Banks(BanksCommand::Open(self.kept_copy.clone()?));
+        Some(Suggestion::new(
+            Icon::Restart,
+            "Go back to your bank as it was",
+            "this one is kept too",
+            open,
+        ))
+    }
+
+    /// Offers a sound bank in place of the visitor's own, if that has violated an invariant.
+    fn rebuild(&self) -> Option<Suggestion> {
+        violation::way_out(self.simulation).filter(|_| self.kind.is_own())
+    }
+
+    fn with_ways_out(&self, mut alarm: Alarm) -> Narration {
+        alarm.suggestions.splice(..0, self.rebuild().into_iter().chain(self.way_back()));
+        Narration::Alarm(alarm)
     }
 }
 
@@ -159,18 +183,14 @@ impl Narrator {
         });
         if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
             let checked = self.checked.and_then(|step| lie::checked(world, found, step));
-            let alarm = || Narration::Alarm(lie::alarm(simulation, event, found));
+            let alarm = || input.with_ways_out(lie::alarm(simulation, event, found));
             return Some(checked.map_or_else(alarm, Narration::SignatureCheck));
         }
         let later = simulation.checkers().violations().filter(|found| is_new(found.event));
         let first = violation::first(simulation).filter(|found| is_new(found.event));
         let broken = first.or_else(|| later.min_by_key(|found| found.event));
         let found = broken.filter(|found| !self.dismissed.contains(&found.event))?;
-        Some(Narration::Alarm(if input.kind.is_own() {
-            violation::in_own_bank(simulation, found, input.earlier_breaches)
-        } else {
-            violation::alarm(simulation, found, &Breaches::default())
-        }))
+        Some(input.with_ways_out(violation::alarm(simulation, found, input.earlier_breaches)))
     }
 
     /// Returns the next value of `undo_offer`. An offer begins when the bank's state is first shown.

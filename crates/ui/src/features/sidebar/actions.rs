@@ -12,6 +12,7 @@ use crate::model::queries::leader_id;
 use crate::model::queries::repair::needs_repair;
 use crate::text::prose::{count_in_words, number};
 use crate::widgets::Icon;
+use raftbank_bank::channel::Settings;
 use raftbank_sim::sim::{Action, ActionKind, Chaos, LoadRate, World};
 use raftbank_sim::trace::{Event, EventKind, Trace};
 use raftbank_view::Status;
@@ -85,17 +86,19 @@ fn partition(world: &World) -> Suggestion {
         return slot(why, None);
     };
     let few = groups.iter().map(|group| group.len()).min().unwrap_or_default();
-    let others = number(world.nodes().count() - few);
-    let about = format!("Cut {} off from the other {others}", count_in_words(few, "server"));
+    let about = format!("Cut {} off from the rest", count_in_words(few, "server"));
     slot(&about, Some(Action::Partition { groups }))
 }
 
-/// Returns the one action that the sidebar offers: to end the load or the random faults, or to leave
-/// a bank that damage has closed for good.
+/// Returns the one action that the sidebar offers: to end the loss of messages, the load or the
+/// random faults, or to leave a bank that damage has closed for good.
 pub(crate) fn way_out(world: &World, headline: &Headline) -> Option<Suggestion> {
     let offer = |name: &str, command| Some(Suggestion::new(Icon::Load, name, "", command));
     if matches!(headline.leadership, Claim::TooDamaged(_)) && is_beyond_repair(world) {
         offer("Start a new bank", Command::Reset { seed: world.seed() })
+    } else if headline.loss_percent.is_some() {
+        let settings = Settings { loss: 0, corruption: 0, ..*world.channel().settings() };
+        offer("Stop losing messages", Command::Act(Action::Network { settings }))
     } else if world.load().is_on() {
         offer("Stop the load", Command::Act(Action::Load { rate: LoadRate::OFF }))
     } else if world.chaos() != Chaos::Off {

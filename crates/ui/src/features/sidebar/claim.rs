@@ -4,10 +4,14 @@
 //! ([`wording`](super::wording)) are derived from it alone. Claims leave out everything that lasts
 //! only a moment, such as candidates and messages, so the headline changes seldom.
 
+use crate::model::queries::divergence::is_on_other_chain;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Down, World};
-use raftbank_view::{ClusterView, Status};
+use raftbank_view::{ClusterView, LinkFault, Status};
 use raftbank_why::Question;
+
+/// The least loss of messages that the headline reports.
+const LOSS_PERCENT_MIN: u32 = 10;
 
 /// The state of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +21,10 @@ pub(crate) struct Headline {
     pub absent: Vec<(Absence, Vec<ServerId>)>,
     /// The number of members.
     pub members: usize,
+    /// Whether there are servers that are no members.
+    pub has_outsiders: bool,
+    /// The percentage of messages that the network loses, if that is enough to hold the bank up.
+    pub loss_percent: Option<u32>,
 }
 
 /// A statement about the cluster's leadership.
@@ -42,8 +50,14 @@ pub enum Claim {
 /// The reason why a member takes no part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Absence {
-    /// It is up, but does not reach the leader, or the servers that can elect one.
+    /// No path of links joins it to the leader, or to the servers that can elect one.
     CutOff,
+    /// Its link to the leader is cut, but it is not cut off.
+    CannotReach,
+    /// Only the link from the leader to it is cut.
+    CannotHear,
+    /// It has committed another chain than the leader, and so takes no more blocks.
+    OtherChain,
     Paused,
     Crashed,
     ShutDown,
@@ -52,8 +66,17 @@ pub(crate) enum Absence {
 }
 
 impl Absence {
-    const ALL: [Self; 6] =
-        [Self::CutOff, Self::Paused, Self::Crashed, Self::ShutDown, Self::DiskFull, Self::Damaged];
+    const ALL: [Self; 9] = [
+        Self::CutOff,
+        Self::CannotReach,
+        Self::CannotHear,
+        Self::OtherChain,
+        Self::Paused,
+        Self::Crashed,
+        Self::ShutDown,
+        Self::DiskFull,
+        Self::Damaged,
+    ];
 }
 
 impl Headline {
@@ -70,12 +93,15 @@ impl Headline {
         let able = world.leaders().map(|leader| leader.id()).filter(|id| view.can_commit(*id));
         let able = able.max_by_key(|id| view.server(*id).and_then(|server| server.term));
         // The anchor is a server on the side that can go on: the leader, or else one that can be
-        // elected. Servers that do not reach it count as cut off. Without an anchor, none does.
+        // elected. Servers outside its group count as cut off. Without an anchor, none does.
         let anchor = able.or_else(|| view.connected_voters().first().copied());
+        let is_apart = |id: ServerId, anchor: ServerId| {
+            view.is_cut(id, anchor)
+                && !view.groups().iter().any(|group| group.contains(&id) && group.contains(&anchor))
+        };
         let absence = |id: ServerId| match view.server(id)?.status? {
-            Status::Running => anchor
-                .filter(|anchor| *anchor != id && view.is_cut(*anchor, id))
-                .map(|_| Absence::CutOff),
+            Status::Running if is_apart(id, anchor?) => Some(Absence::CutOff),
+            Status::Running => obstacle_to_following(world, view, id, able?),
             Status::Paused => Some(Absence::Paused),
             Status::DiskFull => Some(Absence::DiskFull),
             Status::Unreadable(_) => Some(Absence::Damaged),
@@ -93,7 +119,13 @@ impl Headline {
             Some(leader) => Claim::Leads(leader),
             None => without_able_leader(view, anchor.is_some(), &absent),
         };
-        Self { leadership, absent, members: members.len() }
+        Self {
+            leadership,
+            absent,
+            members: members.len(),
+            has_outsiders: view.servers.len() > members.len(),
+            loss_percent: loss_percent(world),
+        }
     }
 
     pub(crate) fn servers(&self, reason: Absence) -> &[ServerId] {
@@ -110,6 +142,30 @@ impl Headline {
             _ => Question::NoLeader,
         }
     }
+}
+
+fn obstacle_to_following(
+    world: &World,
+    view: &ClusterView,
+    id: ServerId,
+    leader: ServerId,
+) -> Option<Absence> {
+    if view.link_fault(id, leader) == Some(LinkFault::Cut) {
+        Some(Absence::CannotReach)
+    } else if view.is_cut(leader, id) {
+        Some(Absence::CannotHear)
+    } else {
+        is_on_other_chain(world.server(id)?, world.server(leader)?).then_some(Absence::OtherChain)
+    }
+}
+
+/// Adds up the messages that are dropped, and those that arrive corrupted and are discarded.
+fn loss_percent(world: &World) -> Option<u32> {
+    let settings = world.channel().settings();
+    let spared = |per_million: u32| 1.0 - f64::from(per_million) / 1e6;
+    let percent =
+        (100.0 * (1.0 - spared(settings.loss) * spared(settings.corruption))).round() as u32;
+    (percent >= LOSS_PERCENT_MIN).then_some(percent)
 }
 
 /// Chooses the claim for a cluster in which no leader can commit.

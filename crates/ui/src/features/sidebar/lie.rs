@@ -3,14 +3,15 @@
 
 use super::{Alarm, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
 use crate::model::command::Command;
+use crate::model::queries::divergence::can_extend;
 use crate::model::queries::lies::{find, payments};
-use crate::model::queries::membership::remove_member;
-use crate::model::queries::{copies, members};
+use crate::model::queries::membership::{remove_member, with_member};
+use crate::model::queries::{copies, leader, members};
 use crate::text::prose::{block as block_name, number, short_time};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_bank::audit::{Conviction, Lie};
-use raftbank_bank::base::Endpoint;
+use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::sign::{BlockId, Signature, Text};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventId;
@@ -28,12 +29,14 @@ const STEPS: usize = 4;
 pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction) -> Alarm {
     let (world, lie) = (simulation.world(), &found.lie);
     let liar = lie.liar;
-    let take_out = remove_member(world, liar).map(|action| {
-        let others = number(members(world).all().count() - 1);
-        let about = format!("the other {others} continue without it");
-        let name = format!("Remove {liar} from the cluster");
-        Suggestion::new(Icon::Leave, name, about, Command::Act(action))
-    });
+    let take_out = remove_member(world, liar)
+        .filter(|_| simulation.checkers().is_clean() && can_go_on_without(world, liar))
+        .map(|action| {
+            let others = number(members(world).all().count() - 1);
+            let about = format!("the other {others} continue without it");
+            let name = format!("Remove {liar} from the cluster");
+            Suggestion::new(Icon::Leave, name, about, Command::Act(action))
+        });
     let go = simulation.trace().get(proved).map(|event| {
         let about = format!("it was proved at {}", short_time(event.at));
         Suggestion::new(Icon::Restart, "Go to the lie", about, Command::Jump(proved.0))
@@ -49,6 +52,18 @@ pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction
         footer: Footer::new(only, Vec::new()),
         ..Alarm::default()
     }
+}
+
+/// Whether an honest leader can commit a server's removal, which takes both the old and the new members.
+fn can_go_on_without(world: &World, liar: ServerId) -> bool {
+    let Some(leader) = leader(world) else { return false };
+    let old = leader.raft().membership();
+    let new = with_member(old, liar, false, false);
+    let others_are_honest = world.nodes().all(|(id, node)| id == liar || node.tricks().is_empty());
+    leader.id() != liar
+        && others_are_honest
+        && world.view().can_commit(leader.id())
+        && new.is_some_and(|new| can_extend(world, leader, &new))
 }
 
 /// Says what the two statements are. A `Text::Answer` is a follower's acknowledgement of a block.
@@ -71,7 +86,8 @@ fn accusation(lie: &Lie) -> String {
     }
 }
 
-/// Builds one step of the signature check. Returns `None` if signatures are off.
+/// Builds one step of the signature check. Returns `None` unless both signatures are genuine. The
+/// alarm’s cards then say which is not.
 pub(crate) fn checked(world: &World, found: &Conviction, step: usize) -> Option<Alarm> {
     let (headline, because) = findings(world, found, step)?;
     let mut signed = cards(world, found);
@@ -105,7 +121,7 @@ fn findings(world: &World, found: &Conviction, step: usize) -> Option<(String, S
     let Conviction { lie, signatures } = found;
     let fits = |place: usize| is_genuine(world, lie, &lie.texts[place], &signatures[place]);
     let (liar, owner) = (lie.liar, Endpoint::Server(lie.liar));
-    let keys = world.setup().keys.as_ref()?;
+    let keys = world.setup().keys.as_ref().filter(|_| fits(0) && fits(1))?;
     let key = shown(&keys.verifier.keys().get(owner)?.to_string()).replace('-', "\u{2011}");
 
     // Step 0 shows the liar's key, steps 1 and 2 check a signature each, and the last concludes.
@@ -120,20 +136,11 @@ fn findings(world: &World, found: &Conviction, step: usize) -> Option<(String, S
         ),
         1 | 2 => {
             let which = if step == 1 { "first" } else { "second" };
-            let valid = "It is valid for this text alone: changing one letter invalidates it.";
-            let (verdict, why) = if fits(step - 1) {
-                ("is genuine", valid)
-            } else {
-                ("is not genuine", "It is not valid for this text.")
-            };
-            let because =
-                format!("Your browser has just checked it with {liar}'s public key. {why}");
-            (format!("The {which} signature {verdict}."), because)
+            let because = format!(
+                "Your browser has just checked it with {liar}'s public key. It is valid for this text alone: changing one letter invalidates it."
+            );
+            (format!("The {which} signature is genuine."), because)
         }
-        _ if !fits(0) || !fits(1) => (
-            format!("So nothing is proved against {liar}."),
-            "A proof takes two genuine signatures.".to_owned(),
-        ),
         _ => (
             format!("So {liar} has signed both, and it lied."),
             // `lie.pair` is the kind of contradiction between the two statements in `lie.texts`.
@@ -163,7 +170,7 @@ fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Optio
             let mut holders = block.map_or(Vec::new(), |block| copies(world, block));
             holders.retain(|server| *server != lie.liar);
             let to = if holders.is_empty() {
-                "On no other server".to_owned()
+                format!("In term {term}", term = id.term)
             } else {
                 format!("To {}", list_or_nobody(&holders))
             };

@@ -3,6 +3,7 @@
 
 pub(crate) mod actions;
 pub(crate) mod announce;
+pub(crate) mod backup;
 pub(crate) mod banner;
 mod claim;
 pub(crate) mod imported_run;
@@ -55,7 +56,7 @@ pub(crate) struct Notice {
     pub explanation: Option<String>,
     pub suggestions: Vec<Suggestion>,
     pub footer: Footer,
-    /// Whether it says that the tab has stopped. A selection does not hide that.
+    /// Whether nothing goes on until it is answered. A selection does not hide that.
     pub is_final: bool,
 }
 

@@ -8,7 +8,8 @@ use super::{Alarm, ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::divergence::{StrandedPayment, stranded_payment};
-use crate::model::queries::{leader, lies, most_advanced};
+use crate::model::queries::repair::may_be_whole;
+use crate::model::queries::{invariants, leader, lies, most_advanced};
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::{block, short_time};
 use crate::widgets::Icon;
@@ -22,6 +23,9 @@ use raftbank_sim::sim::{Down, Node, Simulation, World};
 use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 use raftbank_why::holds;
 
+const UNKNOWN_PAST: &str = "The data that this bank started from cannot tell whether a server lied or \
+                            a disk was edited. Raft tolerates neither.";
+
 /// Returns the violation to report: preferably one that a switched-off rule would have prevented,
 /// otherwise the earliest.
 pub fn first(simulation: &Simulation) -> Option<&Violation> {
@@ -32,25 +36,13 @@ pub fn first(simulation: &Simulation) -> Option<&Violation> {
     found.min_by_key(|found| (!is_defended(found), found.event))
 }
 
-/// Builds the alarm for the visitor's own bank, which has a past and needs a way out. `earlier` holds
-/// the lies and edits before this run.
-pub(crate) fn in_own_bank(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Alarm {
-    let mut alarm = alarm(simulation, found, earlier);
-    alarm.suggestions.splice(..0, way_out(simulation));
-    alarm
-}
-
 /// Suggests the way to a sound bank, after a violation that no switched-off rule would repeat.
 pub(crate) fn way_out(simulation: &Simulation) -> Option<Suggestion> {
     if culprit(simulation, first(simulation)?.property).is_some() {
         return None;
     }
-    let may_be_whole = |node: &Node| match node.server() {
-        Some(server) => !server.raft().is_abstaining(),
-        None => !matches!(node.down(), Some(Down::Stopped(StopReason::Unreadable(_)))),
-    };
     let world = simulation.world();
-    Some(if world.nodes().any(|(_, node)| may_be_whole(node)) {
+    Some(if world.nodes().any(|(id, _)| may_be_whole(world, id)) {
         let about = "from its newest chain; the old bank is kept";
         Suggestion::new(Icon::Run, "Rebuild the bank", about, Command::Banks(BanksCommand::Rebuild))
     } else {
@@ -59,7 +51,8 @@ pub(crate) fn way_out(simulation: &Simulation) -> Option<Suggestion> {
     })
 }
 
-/// Builds the alarm for a violation. It offers to switch on the rule that is to blame.
+/// Builds the alarm for a violation. It offers to switch on the rule that is to blame. `earlier` holds
+/// the lies and edits before this run.
 pub(crate) fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Alarm {
     let rules = simulation.world().config().rules;
     let rule =
@@ -69,7 +62,10 @@ pub(crate) fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breach
         Suggestion::new(Icon::Fork, name, "everything else as it was", command)
     });
     let blame = breaches_before(simulation, found, earlier).describe();
-    let blame = blame.or_else(|| rule.is_none().then(|| unexplained(simulation)));
+    let blame = blame.or_else(|| {
+        let has_past = !simulation.initial_disks().is_empty();
+        (rule.is_none() && has_past).then(|| UNKNOWN_PAST.to_owned())
+    });
     let all = Property::ALL.len();
     let held = all - simulation.checkers().violations().count();
     let open_safety = Command::Dock(WorkspaceCommand::Open(Tab::Safety));
@@ -95,18 +91,6 @@ fn breaches_before(simulation: &Simulation, found: &Violation, earlier: &Breache
         breaches.add_convicted(world, lies::liars(simulation).into_iter());
     }
     breaches
-}
-
-/// Says what is known about a violation that no rule, lie or edit explains.
-fn unexplained(simulation: &Simulation) -> String {
-    if !simulation.initial_disks().is_empty() {
-        return "The data that this bank started from cannot tell whether a server lied or a disk was \
-                edited. Raft tolerates neither."
-            .to_owned();
-    }
-    let are_all_on = simulation.world().config().rules.all_on();
-    let rules = if are_all_on { "rules" } else { "rules that protect an invariant" };
-    format!("All the {rules} are on. No lie or edit came before this.")
 }
 
 /// Returns the switched-off rule that would have protected the invariant, or else any rule that is
@@ -135,66 +119,24 @@ pub fn describe(simulation: &Simulation, found: &Violation) -> String {
         (Property::OneVote, Some(event)) => two_votes(simulation, event),
         (Property::Linearizability, Some(event)) => stale_balance(simulation, event),
         (Property::ExactlyOnce, _) => paid_twice(world),
-        (Property::ValidChain, _) if simulation.checkers().is_unrequested_membership(found) => {
-            Some("The members have changed, although nobody asked for that.".to_owned())
-        }
-        (Property::NoPhantoms, _) if simulation.checkers().is_phantom_read(found) => {
-            Some("A balance check could now miss a payment that is committed.".to_owned())
-        }
-        // This invariant has several checks. Only the one that compares a reply with what the
-        // client asked names a request, so the others get the general description.
-        (Property::AcknowledgedStays, _) => {
-            found.request.map(|id| format!("{} got the reply to another request.", id.client))
-        }
         _ => None,
     };
-    in_detail.unwrap_or_else(|| {
-        let server = event.and_then(|event| subject(&event.what));
-        let who = server.map_or_else(|| "A server".to_owned(), |id| id.to_string());
-        in_general(found.property).replace("{who}", &who)
-    })
+    in_detail.unwrap_or_else(|| in_general(found.property))
 }
 
-/// Returns a general description of a violation, with `{who}` standing for the server.
-fn in_general(property: Property) -> &'static str {
+/// Describes a violation without its details. It names no server, because the one whose event shows
+/// a violation need not be the one at fault.
+fn in_general(property: Property) -> String {
     match property {
-        Property::ElectionSafety => "{who} leads without enough votes.",
-        Property::OneVote => "{who} voted twice in one term.",
-        Property::ExactlyOnce => "The bank carried out one payment twice.",
-        Property::Linearizability => "Clients can tell that this isn’t one single bank.",
-        Property::LeaderCompleteness => "{who} can lead without a block that is committed.",
-        Property::LeaderAppendOnly => "{who} leads, and yet it changed its own chain.",
-        Property::LogMatching => {
-            "{who} shares a block with another server, but not the blocks before it."
-        }
+        Property::ValidChain => "A server has accepted an invalid block.".to_owned(),
         Property::StateMachineSafety => {
-            "{who} committed a different block than the servers before it."
+            "Two servers have committed different blocks at one index.".to_owned()
         }
-        Property::ValidChain => "{who} has accepted an invalid block.",
-        Property::Conservation => "Money has appeared or disappeared.",
-        Property::NoOverdraft => "A payment went through without the money for it.",
-        Property::AcknowledgedStays => "What the bank told a client isn’t true any more.",
-        Property::ReplicaAgreement => {
-            "{who} has the same blocks as the others, but other balances."
+        Property::Durability => {
+            "A block counts as committed, but too few disks have it.".to_owned()
         }
-        Property::NothingGoesBack => "{who} went back to an earlier state.",
-        Property::OrderedHeights => "{who} moved money for a block that isn’t committed.",
-        Property::TrueSnapshot => "{who} has a snapshot with the wrong balances.",
-        Property::NoPhantoms => {
-            "{who} answered a payment before the answer was in a committed block."
-        }
-        Property::SoundDisk => "{who} could not start again from what is on its disk.",
-        Property::Durability => "A block counts as committed, but too few disks have it.",
+        _ => format!("The bank no longer guarantees this: “{}”", invariants::sentence(property)),
     }
-}
-
-/// Returns the server that an event concerns, or the sender of its message.
-fn subject(what: &EventKind) -> Option<ServerId> {
-    let sender = || match what.envelope()?.from {
-        Endpoint::Server(server) => Some(server),
-        Endpoint::Client(_) => None,
-    };
-    what.server().or_else(sender)
 }
 
 struct Payment {
@@ -267,7 +209,7 @@ fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
     let mut before = simulation.trace().iter().rev().skip_while(|other| other.id >= event.id);
     let is_other = |(other, of): &(ServerId, Term)| *of == term && *other != now;
     let (former, _) = before.find_map(|event| won(event).filter(is_other))?;
-    Some(format!("{former} and {now} were both elected in term\u{a0}{term}."))
+    Some(format!("{former} and {now} have both led term\u{a0}{term}."))
 }
 
 /// Returns the voter, the candidate and the term, if the event sends a granted vote.
@@ -323,6 +265,10 @@ fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestio
 /// Finds the first vote for a leader that lacks a payment, by a server that had the payment.
 fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
     let world = simulation.world();
+    // With the election restriction, every vote was right for the logs as they were then.
+    if world.config().rules.is_on(Rule::ElectionRestriction) {
+        return None;
+    }
     let Lost { payment, leader: Some((leader, _)), .. } = lost(world)? else { return None };
     let leads = world.server(leader).filter(|server| server.raft().role() == Role::Leader)?;
     let term = leads.raft().term();

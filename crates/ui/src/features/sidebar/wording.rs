@@ -25,6 +25,10 @@ impl Tense {
         }
     }
 
+    fn can(self) -> &'static str {
+        if self == Self::Past { "could" } else { "can" }
+    }
+
     fn have(self, subjects: usize) -> &'static str {
         if self == Self::Past { "had" } else { plural(subjects, "has", "have") }
     }
@@ -33,14 +37,23 @@ impl Tense {
 impl Headline {
     /// Words the headline in the present tense.
     pub(crate) fn now(&self) -> String {
-        let [first, second] = self.clauses(Tense::Present);
-        format!("{}. {}.", capitalize(&first), capitalize(&second))
+        capitalize(&self.sentences(Tense::Present))
     }
 
     /// Words the headline for a moment in the past.
     pub(crate) fn at(&self, time: Time) -> String {
-        let [first, second] = self.clauses(Tense::Past);
-        format!("At {}, {first}. {}.", short_time(time), capitalize(&second))
+        format!("At {}, {}", short_time(time), self.sentences(Tense::Past))
+    }
+
+    /// Joins the clauses. A loss of messages takes the place of "all are up", and follows anything else.
+    fn sentences(&self, tense: Tense) -> String {
+        let [first, second] = self.clauses(tense);
+        let loss =
+            self.loss_percent.map(|percent| format!("{percent}% of messages {} lost", tense.be(2)));
+        let is_all_well = self.absent.is_empty()
+            && matches!(self.leadership, Claim::Leads(_) | Claim::NoLeaderYet);
+        let second = (loss.is_none() || !is_all_well).then(|| capitalize(&second));
+        [Some(first), second, loss].into_iter().flatten().collect::<Vec<_>>().join(". ") + "."
     }
 
     /// Returns the headline's two clauses: who leads, and which servers take no part.
@@ -52,8 +65,8 @@ impl Headline {
         // why not.
         let first = match &self.leadership {
             Claim::Leads(leader) => format!("{leader} {is} the leader"),
-            Claim::NoLeaderYet => format!("{no_leader} yet"),
-            Claim::NoLeader => no_leader,
+            Claim::NoLeaderYet if self.loss_percent.is_none() => format!("{no_leader} yet"),
+            Claim::NoLeaderYet | Claim::NoLeader => no_leader,
             Claim::MajorityWithoutLeader => format!("the majority {has} no leader yet"),
             Claim::NoMajority { leader } => {
                 let first =
@@ -61,7 +74,7 @@ impl Headline {
                 let second = if self.lacks_servers() {
                     self.count_of_absent(tense)
                 } else {
-                    format!("no group {has} a majority")
+                    format!("no server {} get a majority", tense.can())
                 };
                 return [first, second];
             }
@@ -71,11 +84,17 @@ impl Headline {
                 return [no_leader, format!("{} {have} {disks}", names(servers))];
             }
             Claim::AllDown => {
-                let (all, are) = (all_servers(self.members), tense.be(self.members));
+                let (all, are) = (self.all_members(), tense.be(self.members));
                 return [format!("the bank {has} stopped"), format!("{all} {are} down")];
             }
         };
         [first, self.absences(tense)]
+    }
+
+    /// Writes `all five servers`, unless the picture has further ones.
+    fn all_members(&self) -> String {
+        let all = all_servers(self.members);
+        if self.has_outsiders { all.replace("server", "member") } else { all }
     }
 
     /// Whether too few servers run for a majority, whatever the network does.
@@ -93,7 +112,7 @@ impl Headline {
         let state = match &self.absent[..] {
             _ if self.members == 1 => return self.absences(tense),
             [(reason, _)] => predicate(*reason, count, tense),
-            _ => format!("{} out of reach", tense.be(count)),
+            _ => format!("{} unavailable", tense.be(count)),
         };
         format!("{} servers {state}", out_of(count, self.members))
     }
@@ -105,11 +124,11 @@ impl Headline {
         };
         let absent: Vec<ServerId> = self.absent.iter().flat_map(|(_, ids)| ids.clone()).collect();
         match self.absent.len() {
-            0 => format!("{} {} up", all_servers(self.members), tense.be(self.members)),
+            0 => format!("{} {} up", self.all_members(), tense.be(self.members)),
             groups if groups == 1 || (groups <= GROUPS_MAX && absent.len() <= 3) => {
                 self.absent.iter().map(clause).collect::<Vec<_>>().join(", and ")
             }
-            _ => format!("{} {} out of reach", names(&absent), tense.be(absent.len())),
+            _ => format!("{} {} unavailable", names(&absent), tense.be(absent.len())),
         }
     }
 
@@ -117,27 +136,24 @@ impl Headline {
     pub(crate) fn reason(&self, world: &World) -> String {
         let view = world.view();
         let members = view.members().expect("a world knows its members");
-        let needed = quorum_size(members);
+        // During a change of members, the servers may disagree on how many that is.
+        let needed = if members.is_joint() {
+            "a majority".to_owned()
+        } else {
+            quorum_size(members).to_string()
+        };
         match &self.leadership {
             Claim::Leads(leader) => self.why_it_leads(*leader, world),
-            Claim::NoLeaderYet => "Every server starts as a follower, and waits for a random \
-                                   election timeout. The first to time out asks the others for votes."
-                .to_owned(),
-            Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
+Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader if self.loss_percent.is_some() => "A candidate needs the votes of a majority, and a leader needs its heartbeats to arrive. The network loses many of both.".to_owned(),
+Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
                 "A server that hears no heartbeats asks the others for votes. It needs {needed} to \
                  become the leader, and enough servers are in reach."
-            ),
-            Claim::NoMajority { .. } if self.lacks_servers() => format!(
-                "Electing a leader or committing a block takes {needed} of the servers. {}, so the \
-                 bank waits instead of risking two chains.",
-                capitalize(&self.absences(Tense::Present))
             ),
             Claim::NoMajority { .. } => format!(
                 "Electing a leader or committing a block takes {needed} of the servers. No server \
                  can get that many, so the bank waits instead of risking two chains."
             ),
-            Claim::TooDamaged(_) => "A server that has lost blocks could elect a leader without \
-                                     them, so it may not vote freely. Too few other votes remain."
+            Claim::TooDamaged(_) => "A server with a damaged disk does not start, or withholds its vote, because it could elect a leader that lacks a block. Too few votes remain."
                 .to_owned(),
             Claim::AllDown => format!(
                 "The disks keep their blocks, but only a running server can answer. It takes \
@@ -150,9 +166,12 @@ impl Headline {
     fn why_it_leads(&self, leader: ServerId, world: &World) -> String {
         let view = world.view();
         let cut_off = self.servers(Absence::CutOff);
-        let reached: Vec<ServerId> =
-            view.reach(leader).into_iter().flat_map(|all| all.counted).collect();
-        let has_majority = |id: &ServerId| view.reach(*id).is_some_and(|all| all.is_quorum());
+        let mut supporters = view.authority(leader).expect("it can commit").supporters;
+        supporters.counted.retain(|id| !self.servers(Absence::OtherChain).contains(id));
+        if !supporters.is_quorum() {
+            return "A server never gives up a block that it has committed. So too few can store the leader’s next block.".to_owned();
+        }
+        let reached = Vec::from_iter(supporters.counted);
         let first = if self.absent.is_empty() {
             let term = view.server(leader).and_then(|server| server.term).unwrap_or_default();
             return match self.members {
@@ -166,27 +185,29 @@ impl Headline {
             };
         } else if cut_off.is_empty() {
             "Committing a block takes a majority, not every server".to_owned()
-        } else if cut_off.iter().any(has_majority) {
-            format!("{leader} can’t exchange messages with {}", names(cut_off))
         } else {
             let they = plural(cut_off.len(), "it", "they");
             format!("{} can’t reach a majority, so {they} can’t commit anything", names(cut_off))
         };
         let are = plural(reached.len(), "is", "are");
         let majority = list(&reached);
-        format!("{}. {majority} {are} a majority, so the bank carries on.", capitalize(&first))
+        format!("{}. {majority} {are} a majority.", capitalize(&first))
     }
 }
 
 /// Says what is the matter with this many servers: `have crashed`.
 fn predicate(reason: Absence, servers: usize, tense: Tense) -> String {
     let (are, have) = (tense.be(servers), tense.have(servers));
+    let cannot = if tense == Tense::Past { "could not" } else { "cannot" };
     let (verb, rest) = match reason {
         Absence::CutOff => (are, "cut off"),
+        Absence::CannotReach => (cannot, "reach the leader"),
+        Absence::CannotHear => (cannot, "hear the leader"),
+        Absence::OtherChain => (are, "on another chain"),
         Absence::Paused => (are, "paused"),
         Absence::Crashed => (have, "crashed"),
         Absence::ShutDown => (are, "shut down"),
-        Absence::DiskFull => (have, plural(servers, "a full disk", "full disks")),
+        Absence::DiskFull => (have, "no disk space"),
         Absence::Damaged => (have, plural(servers, "a damaged disk", "damaged disks")),
     };
     format!("{verb} {rest}")

@@ -171,3 +171,9 @@ fn other_copies(logs: &Logs, edit: &Tampering, change: &Change) -> Defence {
         }
     }
 }
+
+/// Whether no other server has the real block, or a snapshot that stands for it.
+pub(super) fn is_last_copy(logs: &Logs, edit: &Tampering) -> bool {
+    Change::of(edit)
+        .is_some_and(|change| other_copies(logs, edit, &change).verdict == Verdict::Absent)
+}

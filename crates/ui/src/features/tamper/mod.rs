@@ -83,6 +83,11 @@ impl TamperPanel {
             let crash = Action::Crash { server: edit.server };
             if allows(&edit.writes(logs.world).0) && allows(&[crash]) {
                 panel.offer("Write to disk", TamperCommand::Write);
+                if defences::is_last_copy(&logs, edit) {
+                    panel
+                        .notes
+                        .push(format!("This is the last good copy of block {}.", panel.index));
+                }
                 panel.notes.extend(forecast(&logs, edit, &links, "If you write this to disk"));
             }
             panel.offer("Undo", TamperCommand::Undo);

@@ -126,6 +126,7 @@ fn a_defence_that_the_bank_lacks_catches_nothing() {
           Parent hash: Passed. No block follows block 4 yet.
           Alice’s signature: Absent. Signatures are off in this bank.
           The other servers’ copies: Absent. No other server has this block.
+          This is the last good copy of block 4.
           If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
           [Write to disk]  [Undo]
     "#]].assert_eq(&text(&bank, &mut edit));

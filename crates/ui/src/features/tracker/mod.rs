@@ -12,6 +12,7 @@ mod rows;
 mod tests;
 
 use crate::features::clients::Account;
+use crate::model::queries::losses::{Loss, LossKind, losses};
 use crate::model::queries::running;
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
@@ -20,15 +21,11 @@ use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::history::{BranchId, Branches};
 use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
-use raftbank_why::{self as why, BlockFate, Milestone, RequestProgress};
+use raftbank_why::{self as why, BlockFate, Claim, Milestone, Question, RequestProgress, Stage};
 use std::rc::Rc;
 
 /// The number of blocks that are searched for the newest payment.
-const SEARCH_MAX: u64 = 64;
-
-/// The titles without a request: for a bank that is known to have no payment, and for any other.
-const NO_PAYMENT: &str = "No payment yet";
-const NEXT_PAYMENT: &str = "Your next payment";
+const SEARCH_MAX: usize = 64;
 
 /// The view model of the tracker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +74,11 @@ impl Tracker {
         let Some(progress) = why::progress(simulation.world(), simulation.trace(), id) else {
             return Self::from_chain(simulation, id);
         };
-        let (status, tone) = status(&progress);
+        let (status, tone) = if is_lost(simulation, id) {
+            ("paid, then lost", RowState::Failed)
+        } else {
+            status(&progress)
+        };
         // A mined block is open while it may still be committed or overwritten.
         let is_open = |(_, milestone): &(_, Milestone)| {
             let Milestone::Mined(mined) = milestone else { return false };
@@ -89,7 +90,7 @@ impl Tracker {
             title: title(id, progress.request.operation),
             status,
             tone,
-            rows: rows::of(&progress, lacks_leader(simulation.world(), progress.request.operation)),
+            rows: rows::of(&progress, &|| locate(simulation, id)),
             // With a rule switched off, a late copy of the request may be carried out again.
             is_final: progress.reply.is_some()
                 && is_settled
@@ -106,32 +107,29 @@ impl Tracker {
         };
         // The payments of a load pass too quickly to be followed.
         if world.load().is_on() || world.actions().iter().any(makes_requests) {
-            return Self::preview(NEXT_PAYMENT);
+            return Self::preview();
         }
-        for index in (1..=committed.height().0).rev() {
-            // The blocks that were not read may have payments, so the title must not deny them.
-            let is_in_reach = committed.height().0 - index < SEARCH_MAX;
-            let block = if is_in_reach { committed.block(Index(index)) } else { None };
-            let Some(block) = block else { return Self::preview(NEXT_PAYMENT) };
-            if let Some(payment) = block.body().transactions.last() {
-                let recovered = Self::from_chain(simulation, payment.id);
-                return recovered.unwrap_or_else(|| Self::preview(NEXT_PAYMENT));
-            }
-        }
-        // The disks may hold a payment that no server knows to be committed yet.
-        let has_payment = |server: &Server| {
-            let open = committed.height().0 + 1..=server.raft().last_index().0;
-            let mut blocks = open.filter_map(|index| server.block_at(Index(index)));
-            blocks.any(|block| !block.body().transactions.is_empty())
-        };
-        let mut servers = running(world);
-        Self::preview(if servers.any(has_payment) { NEXT_PAYMENT } else { NO_PAYMENT })
+        let blocks = (1..=committed.height().0)
+            .rev()
+            .take(SEARCH_MAX)
+            .map_while(|index| committed.block(Index(index)));
+        let newest = blocks.flat_map(|block| block.body().transactions.last()).next();
+        newest
+            .and_then(|payment| Self::from_chain(simulation, payment.id))
+            .unwrap_or_else(Self::preview)
     }
 
     /// Returns the steps that a payment will take.
-    fn preview(title: &str) -> Self {
+    fn preview() -> Self {
         let (rows, tone) = (rows::preview(), RowState::Later);
-        Self { request: None, title: title.to_owned(), status: "", tone, rows, is_final: false }
+        Self {
+            request: None,
+            title: "Your next payment".to_owned(),
+            status: "",
+            tone,
+            rows,
+            is_final: false,
+        }
     }
 
     /// Builds the tracker of a payment that only the chain remembers, as after a reload.
@@ -185,13 +183,19 @@ impl Tracker {
     }
 }
 
-/// Whether a request needs a leader that reaches a majority, and there is none.
-fn lacks_leader(world: &World, operation: Operation) -> bool {
-    // Without the rule that confirms reads, a balance check needs no majority.
-    let needs_majority =
-        operation != Operation::Balance || world.config().rules.is_on(Rule::ReadConfirmation);
-    let view = world.view();
-    needs_majority && !world.leaders().any(|leader| view.can_commit(leader.id()))
+/// Finds a pending request, as the answer to its "Why?" does. That searches the whole trace.
+fn locate(simulation: &Simulation, id: RequestId) -> Stage {
+    match why::answer(simulation.world(), simulation.trace(), &Question::Request(id)).claim {
+        Claim::Waits { stage, .. } => stage,
+        _ => Stage::Decided,
+    }
+}
+
+fn is_lost(simulation: &Simulation, id: RequestId) -> bool {
+    let is_gone = |loss: &Loss| {
+        loss.payment.id == id && matches!(loss.kind, LossKind::Moved(0) | LossKind::NoCopy)
+    };
+    !simulation.checkers().is_clean() && losses(simulation.world()).iter().any(is_gone)
 }
 
 fn title(id: RequestId, operation: Operation) -> String {
@@ -252,7 +256,9 @@ impl Follower {
         let earlier = earlier.map(|(tracker, ..)| tracker);
         let wanted = self.wanted(world).or(earlier.as_ref().and_then(|tracker| tracker.request));
         let followed = earlier
-            .filter(|tracker| tracker.is_final && tracker.request == wanted)
+            .filter(|tracker| {
+                tracker.is_final && tracker.request == wanted && simulation.checkers().is_clean()
+            })
             .or_else(|| Tracker::of(simulation, wanted?).map(Rc::new));
         self.latest = followed.map(|tracker| (tracker, branch, turn));
     }

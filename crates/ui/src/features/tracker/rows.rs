@@ -11,21 +11,16 @@ use raftbank_bank::bank::{Operation, Outcome, Verdict};
 use raftbank_bank::base::{ClientId, Index, ServerId};
 use raftbank_text::thousands;
 use raftbank_view::Tally;
-use raftbank_why::{BlockFate, Milestone, MinedBlock, RequestProgress};
+use raftbank_why::{BlockFate, Milestone, MinedBlock, RequestProgress, Stage};
 
 /// The most rows that a tracker has. Beyond that, its oldest detours are left out.
 const ROWS_MAX: usize = 8;
 
 const MINED: &str = "Mined into a block";
-/// The same step while it is the current one and nobody mines, with a leader and without one.
-const AWAITS_MINING: &str = "Waiting to be mined";
-const AWAITS_LEADER: &str = "Waiting for a leader";
-const AWAITS_REPLY: &str = "Waiting for the reply";
 const REPLICATED: &str = "Replicated to a majority";
 const COMMITTED: &str = "Committed";
 /// The same step for a refused payment, of which only the block is committed.
 const BLOCK_COMMITTED: &str = "Block committed";
-const READ: &str = "Read from the committed chain";
 const FORGOTTEN: &str = "Earlier steps are no longer recorded";
 
 fn row(state: RowState, text: impl Into<String>) -> Row {
@@ -64,11 +59,11 @@ pub(crate) fn times_paid(progress: &RequestProgress) -> usize {
     progress.milestones.iter().filter(is_payment).count()
 }
 
-/// Builds a request's rows. `lacks_leader` says that it can only go on after an election.
-pub(crate) fn of(progress: &RequestProgress, lacks_leader: bool) -> Vec<Row> {
+/// Builds a request's rows. `locate` finds a pending request that no leader is mining or replicating.
+pub(crate) fn of(progress: &RequestProgress, locate: &dyn Fn() -> Stage) -> Vec<Row> {
     let mut builder = Builder {
         progress,
-        lacks_leader,
+        locate,
         rows: Vec::new(),
         retries: 0,
         busy_row: None,
@@ -90,7 +85,7 @@ pub(crate) fn of(progress: &RequestProgress, lacks_leader: bool) -> Vec<Row> {
 
 struct Builder<'a> {
     progress: &'a RequestProgress,
-    lacks_leader: bool,
+    locate: &'a dyn Fn() -> Stage,
     rows: Vec<Row>,
     /// The number of times that the request has been sent again.
     retries: usize,
@@ -150,13 +145,8 @@ impl Builder<'_> {
             let text = if refusal.is_some() { "Refused" } else { "Paid again" };
             return self.rows.push(noted(RowState::Failed, text, format!("in block {index}")));
         }
-        self.rows.extend(copies.map(|copies| {
-            if copies.is_quorum() {
-                row(RowState::Done, replicated(copies))
-            } else {
-                row(RowState::Failed, "Not stored by a majority")
-            }
-        }));
+        let majority = copies.filter(|copies| copies.is_quorum());
+        self.rows.extend(majority.map(|copies| row(RowState::Done, replicated(copies))));
         let text = if refusal.is_some() { BLOCK_COMMITTED } else { COMMITTED };
         self.rows.push(row(RowState::Done, text));
         self.rows.extend(refusal.map(refused));
@@ -182,70 +172,67 @@ impl Builder<'_> {
             return;
         }
 
-        // Without a reply, the remaining steps follow, and the first of them is the current one.
-        let mut steps = match request.operation {
-            _ if self.is_decided => Vec::new(),
-            Operation::Balance => {
-                let steps = self.lacks_leader.then_some(AWAITS_LEADER).into_iter().chain([READ]);
-                steps.map(|text| row(RowState::Later, text)).collect()
+        let steps = if self.is_decided { None } else { self.steps_to_decision() };
+        match steps {
+            Some(steps) => {
+                self.rows.extend(steps.into_iter().chain([row(RowState::Later, delivered(client))]))
             }
-            Operation::Transfer { .. } => self.steps_to_commit(),
-        };
-        let reply = if steps.is_empty() { AWAITS_REPLY.to_owned() } else { delivered(client) };
-        steps.push(row(RowState::Later, reply));
-        if let Some(next) = steps.iter_mut().find(|step| step.state == RowState::Later) {
-            next.state = RowState::Current;
+            None => self.rows.push(row(RowState::Current, "Waiting for the reply")),
         }
-        self.rows.extend(steps);
     }
 
-    /// Whether the payment's newest block is stranded, and the request has not been sent since.
-    fn waits_on_stranded_block(&self) -> bool {
-        let mut milestones = self.progress.milestones.iter().rev();
-        let is_stranded = milestones.find_map(|(_, milestone)| match milestone {
-            Milestone::Mined(mined) => Some(matches!(mined.fate, BlockFate::Stranded(_))),
-            Milestone::SentAgain(_) => Some(false),
-            _ => None,
-        });
-        is_stranded == Some(true)
-    }
-
-    /// Lists the steps from where a payment is now up to its commit.
-    fn steps_to_commit(&self) -> Vec<Row> {
-        let later = |text: &str| row(RowState::Later, text);
-        let mut milestones = self.progress.milestones.iter().rev();
-        let replicating = milestones.find_map(|(_, milestone)| match milestone {
+    /// Lists the step that is under way, in the present tense, and those up to the commit. Returns
+    /// `None` if only the reply is missing.
+    fn steps_to_decision(&self) -> Option<Vec<Row>> {
+        let RequestProgress { request, milestones, mining, .. } = self.progress;
+        let replicating = milestones.iter().rev().find_map(|(_, milestone)| match milestone {
             Milestone::Mined(MinedBlock {
                 fate: BlockFate::Replicating(copies), block, ..
-            }) => {
-                let is_refused = is_refused_in(block, self.progress.request.id);
-                Some((copies, if is_refused { BLOCK_COMMITTED } else { COMMITTED }))
-            }
+            }) => Some((copies, is_refused_in(block, request.id))),
             _ => None,
         });
-        match (replicating, self.progress.mining) {
-            (Some((copies, commit)), _) if copies.is_quorum() => {
-                vec![row(RowState::Done, replicated(copies)), later(commit)]
-            }
-            (Some((copies, commit)), _) => {
-                let note = format!("{} so far", copies.counted.len());
-                vec![noted(RowState::Later, replicated(copies), note), later(commit)]
-            }
-            (None, Some((miner, index))) => {
-                let text = format!("Mined into block {index}");
-                let note = format!("{miner} is mining");
-                vec![noted(RowState::Later, text, note), later(REPLICATED), later(COMMITTED)]
-            }
-            // Until the request is sent again, its only way on is through the stranded block.
-            (None, None) if self.waits_on_stranded_block() => {
-                vec![later(REPLICATED), later(COMMITTED)]
-            }
-            (None, None) => {
-                let awaited = if self.lacks_leader { AWAITS_LEADER } else { AWAITS_MINING };
-                vec![later(awaited), later(REPLICATED), later(COMMITTED)]
-            }
+        if let Some((copies, is_refused)) = replicating {
+            return Some(if copies.is_quorum() {
+                vec![
+                    row(RowState::Done, replicated(copies)),
+                    row(RowState::Current, "Waiting for the commit"),
+                ]
+            } else {
+                let stored = copies.counted.len();
+                let text =
+                    format!("Replicating: on {stored} of the {} needed", stored + copies.missing());
+                vec![
+                    row(RowState::Current, text),
+                    row(RowState::Later, if is_refused { BLOCK_COMMITTED } else { COMMITTED }),
+                ]
+            });
         }
+        let stage = mining.map_or_else(self.locate, |(miner, index)| Stage::Mining(miner, index));
+        let mut steps = vec![whereabouts(stage, request.id.client)?];
+        if request.operation != Operation::Balance {
+            steps.extend([REPLICATED, COMMITTED].map(|text| row(RowState::Later, text)));
+        }
+        Some(steps)
     }
+}
+
+/// Says where a request is. Returns `None` if the bank has decided it.
+fn whereabouts(stage: Stage, client: ClientId) -> Option<Row> {
+    let at = |server: ServerId, text: &str| noted(RowState::Current, text, format!("at {server}"));
+    Some(match stage {
+        Stage::Nowhere | Stage::SentAway(_) => {
+            row(RowState::Current, format!("Request lost. {client} will ask again"))
+        }
+        Stage::OnItsWay(server) => row(RowState::Current, format!("On its way to {server}")),
+        Stage::Held(server) => at(server, "Waiting for a leader"),
+        Stage::InLine(server) => at(server, "Waiting to be mined"),
+        Stage::Mining(server, index) => at(server, &format!("Mining block {index}")),
+        Stage::InLog(..) => {
+            row(RowState::Current, format!("Not committed. {client} will ask again"))
+        }
+        Stage::Reading(server) => at(server, "Waiting to be read"),
+        Stage::Decided => return None,
+    })
 }
 
 /// Returns a mined block's row: a finished step, or a dead end if the block is stranded or gone.
@@ -255,7 +242,7 @@ fn mined_row(mined: &MinedBlock) -> Row {
         BlockFate::Stranded(servers) => holders(servers),
         BlockFate::Overwritten => "overwritten".to_owned(),
         BlockFate::Lost => "lost".to_owned(),
-        _ if mined.attempts == 1 => return noted(RowState::Done, text, "1 try"),
+        _ if mined.attempts <= 1 => return row(RowState::Done, text),
         _ => return noted(RowState::Done, text, format!("{} tries", thousands(mined.attempts))),
     };
     noted(RowState::DeadEnd, text, note)
@@ -266,7 +253,7 @@ fn replicated(copies: &Tally) -> String {
     match copies.shares()[..] {
         [share] if share.voters == 1 => "Stored on the only server".to_owned(),
         [share] => format!("Replicated to {} of {} servers", share.needed, share.voters),
-        _ => "Replicated to two majorities".to_owned(),
+        _ => REPLICATED.to_owned(),
     }
 }
 
@@ -275,10 +262,11 @@ fn decision(verdict: Verdict) -> Vec<Row> {
     let done = |text: String| Some(naming_block(row(RowState::Done, text)));
     let first = match verdict {
         Verdict::Committed { height } => done(format!("Committed in block {height}")),
-        // With a rule off, a refusal is in no block.
-        Verdict::Refused { height, .. } => done(format!("Decided at block {height}")),
         Verdict::Balance { height, .. } => done(format!("Read at block {height}")),
-        Verdict::Invalid { .. } | Verdict::Stale { .. } | Verdict::Busy => None,
+        Verdict::Refused { .. }
+        | Verdict::Invalid { .. }
+        | Verdict::Stale { .. }
+        | Verdict::Busy => None,
     };
     first.into_iter().chain(refusals::of_verdict(verdict).map(refused)).collect()
 }

@@ -36,14 +36,14 @@ fn the_steps_of_a_payment_stay_and_fill_in() {
     expect![[r#"
         Alice pays Bob 10: pending
           Done: Sent to S2
-          Current: Mined into block 2  S2 is mining
+          Current: Mining block 2  at S2
           Later: Replicated to a majority
           Later: Committed
           Later: Reply delivered to Alice
         Alice pays Bob 10: pending
           Done: Sent to S2
           Done: Mined into block 2  408 tries
-          Current: Replicated to 3 of 5 servers  0 so far
+          Current: Replicating: on 0 of the 3 needed
           Later: Committed
           Later: Reply delivered to Alice
         Alice pays Bob 10: committed
@@ -81,7 +81,8 @@ fn detours_add_rows() {
         Alice pays Bob 10: pending
           Done: Sent to S2
           DeadEnd: Mined into block 2  only on S2
-          Current: Replicated to a majority
+          Current: Not committed. Alice will ask again
+          Later: Replicated to a majority
           Later: Committed
           Later: Reply delivered to Alice
         Alice pays Bob 10: paid once
@@ -103,7 +104,7 @@ fn detours_add_rows() {
         Alice pays Bob 10: pending
           Done: Sent to S2
           Retry: No reply. Sent again, to S1  attempt 11
-          Current: Waiting for a leader
+          Current: Waiting for a leader  at S4
           Later: Replicated to a majority
           Later: Committed
           Later: Reply delivered to Alice
@@ -120,7 +121,7 @@ fn detours_add_rows() {
           Done: Reply delivered to Alice
         Alice’s balance check: pending
           Done: Sent to S2
-          Current: Read from the committed chain
+          Current: On its way to S2
           Later: Reply delivered to Alice
         Alice’s balance check: answered
           Done: Sent to S1
@@ -197,12 +198,12 @@ fn a_phone_names_the_block_that_was_committed() {
 
 #[test]
 fn a_request_says_that_it_waits_for_a_leader() {
-    let no_majority = "cluster leader=S2; run until quiet; crash S1; crash S2; crash S3";
+    let no_majority = "cluster leader=S2; run until quiet; crash S1; crash S2; crash S3; run 1s";
     for request in ["transfer Bob 10", "balance"] {
         let bank = play(&format!("{no_majority}; Alice: {request} via S4; run 100ms"));
         assert_eq!(shown(&Follower::default().updated(&bank), 1), ["Waiting for a leader"]);
     }
-    assert_eq!(shown(&Follower::default().updated(&play(PAY)), 1), ["Waiting to be mined"]);
+    assert_eq!(shown(&Follower::default().updated(&play(PAY)), 1), ["On its way to S2"]);
 }
 
 #[test]
@@ -219,7 +220,7 @@ fn in_random_runs_the_current_step_is_mining_only_while_a_server_mines() {
                 let current = &tracker.rows[tracker.focus()];
                 assert_eq!(current.state, RowState::Current, "seed {seed}: {tracker:?}");
                 assert!(
-                    is_mining || !current.text.starts_with("Mined"),
+                    is_mining || !current.text.starts_with("Mining"),
                     "seed {seed}: {tracker:?}"
                 );
                 waits_for_leader += usize::from(current.text == "Waiting for a leader");
@@ -248,7 +249,7 @@ fn after_a_reload_the_newest_payment_in_the_chain_is_shown() {
     "#]]
     .assert_eq(&text(&Follower::default().updated(&reloaded(&paid))));
     let unused = play("cluster leader=S2; run 1s");
-    assert_eq!(Follower::default().updated(&reloaded(&unused)).title, "No payment yet");
+    assert_eq!(Follower::default().updated(&reloaded(&unused)).title, "Your next payment");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The default actions behind buttons and shortcuts, worked out for the current world.
 
-use super::repair::needs_repair;
+use super::repair::{is_damaged, needs_repair};
 use super::{client_ids, leader_id, most_advanced};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{ClientId, Endpoint, ServerId, majority};
@@ -51,7 +51,10 @@ pub(crate) fn remedy(world: &World, server: ServerId) -> Option<Remedy> {
         ("Repair", "from the other servers’ copies", Action::repair(server))
     } else if node.is_paused() {
         ("Resume", "where it stopped", Action::Resume { server })
-    } else if node.server().is_none() && world.repair_stage(server).is_none() {
+    } else if node.server().is_none()
+        && world.repair_stage(server).is_none()
+        && !is_damaged(world, server)
+    {
         ("Restart", "from its disk", Action::Restart { server })
     } else {
         return None;

@@ -7,11 +7,12 @@
 
 use super::{is_paid_in, running};
 use raftbank_bank::bank::{Outcome, Transaction};
-use raftbank_bank::base::{Index, ServerId, Term};
+use raftbank_bank::base::{Index, Membership, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Simulation, World};
+use raftbank_view::Tally;
 
 /// A payment that a server has committed, and that the bank's chain lacks.
 pub(crate) struct StrandedPayment {
@@ -61,19 +62,33 @@ pub(crate) fn diverged(simulation: &Simulation) -> Option<&Server> {
 /// replies, this evidence survives a reload. A payment under a snapshot cannot be checked.
 pub(crate) fn stranded_payment(world: &World) -> Option<StrandedPayment> {
     let newest = newest_committed(running(world))?;
-    let is_on_other_chain = |server: &&Server| {
-        let index = server.applied().min(newest.applied());
-        differ(server.block_at(index), newest.block_at(index))
-    };
     let is_kept = |payment: &Transaction| {
         newest.raft().log().iter().any(|(_, block)| is_paid_in(block, payment.id))
     };
-    running(world).filter(is_on_other_chain).find_map(|server| {
+    running(world).filter(|server| is_on_other_chain(server, newest)).find_map(|server| {
         (newest.base().0 + 1..=server.applied().0).map(Index).find_map(|index| {
             let payment = paid(server.block_at(index)?).find(|payment| !is_kept(payment))?;
             Some(StrandedPayment { payment: *payment, server: server.id(), index })
         })
     })
+}
+
+/// Whether a majority of these `members` can store a leader's next block. A server never gives up a
+/// block that it has committed, so one on another chain cannot.
+pub(crate) fn can_extend(world: &World, leader: &Server, members: &Membership) -> bool {
+    let view = world.view();
+    let can_store = |id| {
+        view.is_running(id)
+            && !view.is_cut(leader.id(), id)
+            && world.server(id).is_some_and(|server| !is_on_other_chain(server, leader))
+    };
+    Tally::of(members, can_store).is_quorum()
+}
+
+/// Whether a server has committed a block where the `other` has committed a different one.
+pub(crate) fn is_on_other_chain(server: &Server, other: &Server) -> bool {
+    let index = server.applied().min(other.applied());
+    differ(server.block_at(index), other.block_at(index))
 }
 
 /// Lists the payments of a block that moved money.

@@ -87,7 +87,7 @@ pub(crate) fn describe(first: &Loss, all: &[Loss]) -> String {
     // The payer loses if the chain moved too much. In every other case the payee does.
     let how = match first.kind {
         LossKind::Moved(0) => {
-            format!("{loser} lost {lost}. {what} was committed, but the chain no longer has it.")
+            format!("{loser} lost {lost}. {what} was committed, and then dropped from the chain.")
         }
         LossKind::Moved(moved) if moved > payment.amount => {
             let charged =

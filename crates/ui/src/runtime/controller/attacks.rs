@@ -3,7 +3,7 @@
 //! [`attacks`](crate::features::attacks) explains the sequence, its plans and its sandboxes.
 
 use super::Controller;
-use crate::features::attacks::{Attacker, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step};
+use crate::features::attacks::{Attacker, Ending, Extent, Guide, Kind, Panel, Plan, Sandbox, Step};
 use crate::features::lesson::tour;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::announce;
@@ -25,15 +25,21 @@ impl Controller {
             return;
         }
 
-        // Each part starts from the visitor's own bank, so no sandbox is used twice.
-        if self.sandbox().is_some() {
+        let own = self.session.own_run();
+        let next = own
+            .attacks
+            .sequence
+            .next(own.branches.live().history().tip(), self.simulation().world());
+
+        // Each attack starts from the visitor's own bank, so no sandbox is used for two.
+        if self.sandbox().is_some() && !next.is_some_and(Kind::stays_in_bank) {
             self.close_imported();
             self.session.undo = None;
         }
         self.clear_sidebar();
         let own = &self.session.run;
         let history = own.branches.live().history();
-        let Some(kind) = own.attacks.sequence.next(history.tip()) else {
+        let Some(kind) = next else {
             self.screen.shows_ending = true;
             let headline = self.ending().map(|ending| ending.headline.join(" "));
             self.screen.announcement = headline.unwrap_or_default().into();
@@ -182,18 +188,20 @@ impl Controller {
         let attacker = self.attacker()?;
         let panel = self.session.run.attacks.panel(attacker)?;
         let has_next = attacker == Attacker::Visitor && extent != Extent::NewestRow;
-        Some(Rc::new(Panel { extent, next: has_next.then(|| self.offer()), ..panel }))
+        Some(Rc::new(Panel { extent, guide: has_next.then(|| self.guide()), ..panel }))
     }
 
-    fn offer(&self) -> Offer {
+    fn guide(&self) -> Guide {
         let (run, own) = (&self.session.run, self.session.own_run());
-        Offer::to_return(&run.branches).unwrap_or_else(|| match &run.attacks.plan {
+        let world = run.branches.live().history().tip().world();
+        let guide = match &run.attacks.plan {
             Some(plan) => {
                 let is_held = self.clock.holds.is_held() && !plan.uses_tamper_panel();
-                Offer::during(plan, is_held || self.waits_for_play())
+                Guide::during(plan, world, is_held || self.waits_for_play())
             }
-            None => Offer::of(&own.attacks.sequence, own.branches.live().history().tip()),
-        })
+            None => Guide::of(&own.attacks.sequence, own.branches.live().history().tip(), world),
+        };
+        guide.or_way_back(&run.branches)
     }
 
     /// Builds the ending, while it takes the place of the bank's state in the sidebar.

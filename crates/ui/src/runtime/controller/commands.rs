@@ -67,6 +67,9 @@ impl Controller {
         self.close_server_menu_for(&command);
         self.uncover_sheet(&command);
         self.uncover_cluster(&command);
+        if self.waits_for_backup(&command) {
+            return Sequel::Refresh;
+        }
 
         self.route(command, was_racing)
     }

@@ -25,6 +25,7 @@
 
 mod act;
 mod attacks;
+mod backup;
 mod clock;
 mod commands;
 mod compare;

@@ -1,6 +1,7 @@
 //! The state of the page that is not part of the session (the open runs and their storage), and the
 //! commands that change it: the selection, notices, banners and the display mode.
 
+use super::backup::Backup;
 use super::page::Details;
 use super::{Controller, Effect};
 use crate::features::diagram::menu::ServerMenu;
@@ -33,6 +34,7 @@ pub(crate) struct Screen {
     /// A short response to the last command, such as an error.
     pub(crate) notice: Option<Rc<str>>,
     pub(crate) narrator: Narrator,
+    pub(super) backup: Backup,
     /// The payment that the tracker shows.
     pub(crate) follower: Follower,
     /// The workspace view that a lesson's step has opened.
@@ -63,6 +65,7 @@ impl Screen {
         self.narrator.rescue = rescue;
         self.shows_ending = false;
         self.follower = Follower::default();
+        self.backup = Backup::Idle;
         self.server_menu = None;
         self.announced_up_to = EventId(0);
     }

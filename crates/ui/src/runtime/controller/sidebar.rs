@@ -76,6 +76,10 @@ impl Controller {
             return Sidebar::Panel(panel);
         }
 
+        if self.backup_question().is_some() {
+            return Sidebar::Narration;
+        }
+
         // Next comes what the visitor has selected, unless the narration matters more.
         match page.details.inspector.clone() {
             Some(inspector) if !narration.outranks_inspector() => {

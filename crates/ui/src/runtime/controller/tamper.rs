@@ -115,7 +115,13 @@ impl Controller {
 
     pub(crate) fn tamper_panel(&self) -> Option<TamperPanel> {
         let edit = self.screen.state.tampering.as_deref()?;
-        Some(TamperPanel::of(self.simulation(), edit, &|actions| self.allows(actions)))
+        let mut panel = TamperPanel::of(self.simulation(), edit, &|actions| self.allows(actions));
+        if edit.is_written()
+            && let Some(copy) = self.session.backup()
+        {
+            panel.notes.push(format!("Your banks has a copy: “{}”.", copy.name));
+        }
+        Some(panel)
     }
 
     fn mine_again(&mut self, edit: &mut Tampering, limit: usize) {

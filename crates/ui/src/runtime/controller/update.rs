@@ -16,6 +16,7 @@ impl Controller {
     pub(crate) fn update(&mut self) -> Views {
         let has_other_views = self.follow_step_view();
         self.sync_lesson_branch();
+        self.follow_backup();
         self.follow_attacks();
         self.sync_tampering();
         self.sync_clock();

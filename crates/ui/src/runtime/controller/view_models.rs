@@ -24,7 +24,8 @@ const LABEL_MS_MIN: u64 = 1_000;
 
 impl Controller {
     pub(crate) fn narration(&self) -> Narration {
-        self.screen.narrator.narration(&self.narration_input())
+        let usual = || self.screen.narrator.narration(&self.narration_input());
+        self.backup_question().map_or_else(usual, Narration::Notice)
     }
 
     pub(super) fn narration_input(&self) -> NarrationInput<'_> {
@@ -40,6 +41,7 @@ impl Controller {
             undoable: self.session.undo_message(),
             can_save: self.session.can_save(),
             earlier_breaches: &self.session.run.earlier_breaches,
+            kept_copy: self.session.backup().map(|copy| copy.id.clone()),
             is_explaining: self.screen.state.is_explaining,
         }
     }

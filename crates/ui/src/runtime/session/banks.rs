@@ -17,6 +17,8 @@ pub(super) enum Job {
     /// Reads the list, and archives the banks that release 0.3.0 left in `localStorage`.
     List,
     Switch(Switch),
+    /// Archives this copy of the user's own bank.
+    Backup(Entry, Image),
     Rename(BankId, String),
     Download(BankId),
     Delete(BankId),
@@ -98,11 +100,14 @@ impl Session {
         }
     }
 
-    /// Returns whether a change of bank is waiting for the archive. Time should stand still
-    /// meanwhile, because a bank that changes has to be archived again.
+    /// Returns whether a change of bank or a backup is waiting for the archive. Time should stand
+    /// still meanwhile, because a bank that changes has to be archived again.
     pub(crate) fn is_switching(&self) -> bool {
-        let is_wanted =
-            |job: &Job| matches!(job, Job::Switch(switch) if self.is_wanted(switch.ticket));
+        let is_wanted = |job: &Job| match job {
+            Job::Switch(switch) => self.is_wanted(switch.ticket),
+            Job::Backup(..) => true,
+            _ => false,
+        };
         self.jobs.iter().any(is_wanted)
     }
 
@@ -137,6 +142,7 @@ impl Session {
             self.find_strays();
             match (job, result) {
                 (Job::Switch(switch), result) => self.end_switch(switch, result),
+                (Job::Backup(..), result) => self.backup_outcome = Some(result),
                 // Nobody has asked for these two, and the list itself shows the archive's problem.
                 (Job::List | Job::ArchiveDeleted(_), _) | (_, Ok(())) => {}
                 (_, Err(error)) => self.outputs.push(Output::Failed(error)),
@@ -148,6 +154,7 @@ impl Session {
         match job {
             Job::List => self.list(),
             Job::Switch(switch) => self.switch_banks(switch),
+            Job::Backup(entry, image) => self.archive_backup(entry, image),
             Job::Rename(id, name) => self.rename(id, name),
             Job::Download(id) => {
                 let (entry, image) = self.read_bank(id)?;

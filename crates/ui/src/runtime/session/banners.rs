@@ -3,6 +3,7 @@
 use super::{OpenRun, Session};
 use crate::features::sidebar::banner::Banner;
 use crate::model::queries::Condition;
+use crate::model::queries::repair::needs_repair;
 
 impl Session {
     /// Lists the banners for the run that is shown.
@@ -20,7 +21,8 @@ impl Session {
                     banners.extend(self.saver.full_banner(units as usize));
                 }
                 Condition::Unreadable => {
-                    banners.push(Banner::Damaged { server, can_repair: world.can_repair(server) });
+                    banners
+                        .push(Banner::Damaged { server, can_repair: needs_repair(world, server) });
                 }
                 _ => {}
             }

@@ -20,6 +20,7 @@
 //! `tests::random` checks these under seeded sequences of commands, late replies and refused writes.
 
 mod archive;
+mod backup;
 mod bank;
 mod bank_file;
 mod banks;
@@ -84,6 +85,7 @@ pub(crate) struct Session {
     outputs: Vec<Output>,
     /// The switch that ended last, unless it was cancelled.
     last_switch: Option<(LoadTicket, Result<(), SessionError>)>,
+    backup_outcome: Option<Result<(), SessionError>>,
     /// The bank that the storage has refused last, which the user may run in memory.
     refused: Option<Box<OpenRun>>,
     navigation: Navigation,
@@ -168,6 +170,7 @@ impl Session {
             jobs: VecDeque::new(),
             outputs: Vec::new(),
             last_switch: None,
+            backup_outcome: None,
             refused: None,
             navigation: Navigation::default(),
             environment,

@@ -175,7 +175,7 @@ impl Session {
         };
 
         // No two banks may have one name, and only a new bank gets a new id.
-        let mut entry = Entry { used_ms: 0, ..known };
+        let mut entry = Entry { used_ms: 0, copy_of: None, ..known };
         entry.update(simulation);
         let keeps_own = fate != Fate::Dropped;
         if entry.id == BankId::default() {

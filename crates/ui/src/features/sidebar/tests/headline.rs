@@ -39,7 +39,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster
           There is no leader yet. All five servers are up.
           At 0.323 s, there was no leader yet. All five servers were up.
-          Every server starts as a follower, and waits for a random election timeout. The first to time out asks the others for votes.
+          A server that hears no heartbeats asks the others for votes. It needs three to become the leader, and enough servers are in reach.
         cluster leader=S2; Alice: transfer Bob 1; run 20ms
           S2 is the leader. All five servers are up.
           At 0.323 s, S2 was the leader. All five servers were up.
@@ -55,7 +55,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S2; crash S1; crash S4
           S2 is the leader. S1 and S4 have crashed.
           At 0.323 s, S2 was the leader. S1 and S4 had crashed.
-          Committing a block takes a majority, not every server. S2, S3 and S5 are a majority, so the bank carries on.
+          Committing a block takes a majority, not every server. S2, S3 and S5 are a majority.
         cluster leader=S2; partition S2 S3 | S1 S4 S5
           The majority has no leader yet. S2 and S3 are cut off.
           At 0.323 s, the majority had no leader yet. S2 and S3 were cut off.
@@ -63,27 +63,27 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S2; partition S2 S3 | S1 S4 S5; run 2s; crash S2
           S1 is the leader. S3 is cut off, and S2 has crashed.
           At 0.323 s, S1 was the leader. S3 was cut off, and S2 had crashed.
-          S3 can’t reach a majority, so it can’t commit anything. S1, S4 and S5 are a majority, so the bank carries on.
+          S3 can’t reach a majority, so it can’t commit anything. S1, S4 and S5 are a majority.
         cluster leader=S2; cut S1 -> S2
-          S2 is the leader. S1 is cut off.
-          At 0.323 s, S2 was the leader. S1 was cut off.
-          S2 can’t exchange messages with S1. S2, S3, S4 and S5 are a majority, so the bank carries on.
+          S2 is the leader. S1 cannot reach the leader.
+          At 0.323 s, S2 was the leader. S1 could not reach the leader.
+          Committing a block takes a majority, not every server. S2, S3, S4 and S5 are a majority.
         cluster leader=S2; pause S2
           The majority has no leader yet. S2 is paused.
           At 0.323 s, the majority had no leader yet. S2 was paused.
           A server that hears no heartbeats asks the others for votes. It needs three to become the leader, and enough servers are in reach.
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5
-          S1 is still the leader. No group has a majority.
-          At 0.323 s, S1 was still the leader. No group had a majority.
+          S1 is still the leader. No server can get a majority.
+          At 0.323 s, S1 was still the leader. No server could get a majority.
           Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s
-          There is no leader. No group has a majority.
-          At 0.323 s, there was no leader. No group had a majority.
+          There is no leader. No server can get a majority.
+          At 0.323 s, there was no leader. No server could get a majority.
           Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
         cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5
-          S1 is the leader. Four servers are out of reach.
-          At 0.323 s, S1 was the leader. Four servers were out of reach.
-          S2 and S3 can’t reach a majority, so they can’t commit anything. S1, S6, S7, S8 and S9 are a majority, so the bank carries on.
+          S1 is the leader. Four servers are unavailable.
+          At 0.323 s, S1 was the leader. Four servers were unavailable.
+          S2 and S3 can’t reach a majority, so they can’t commit anything. S1, S6, S7, S8 and S9 are a majority.
         cluster servers=2 leader=S1; crash S1; crash S2
           The bank has stopped. Both servers are down.
           At 0.323 s, the bank had stopped. Both servers were down.
@@ -91,10 +91,10 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S1; crash S1; crash S3; crash S4
           There is no leader. Three of five servers have crashed.
           At 0.323 s, there was no leader. Three of five servers had crashed.
-          Electing a leader or committing a block takes three of the servers. S1, S3 and S4 have crashed, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
         cluster leader=S2; crash S1; crash S3; pause S4
-          S2 is still the leader. Three of five servers are out of reach.
-          At 0.323 s, S2 was still the leader. Three of five servers were out of reach.
-          Electing a leader or committing a block takes three of the servers. S4 is paused, and S1 and S3 have crashed, so the bank waits instead of risking two chains.
+          S2 is still the leader. Three of five servers are unavailable.
+          At 0.323 s, S2 was still the leader. Three of five servers were unavailable.
+          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
     "#]].assert_eq(&lines.concat().replace('\u{a0}', " "));
 }

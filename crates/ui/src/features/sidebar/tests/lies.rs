@@ -52,7 +52,6 @@ fn a_proved_lie_is_shown_with_what_its_liar_signed() {
 
             [To S2] Bob pays Alice 9; Block: 2, term 1; Hash: 00022706; Signature: Dr6tdDx6…
             [To S1] Nobody pays; Block: 2, term 1; Hash: 00094b4d; Signature: mLFa_MTt…
-            - Remove S3 from the cluster: the other two continue without it
             - Go to the lie: it was proved at 0.399 s
             - Check the signatures: step by step"#]],
     );
@@ -89,11 +88,8 @@ fn a_bad_signature_fails_its_check() {
     let accountability = simulation.checkers().accountability().expect("servers sign");
     let mut found = *accountability.convictions().next().expect("S3 is convicted").1;
     found.signatures[1].0[9] ^= 1;
-    let step = |step| lie::checked(simulation.world(), &found, step).expect("servers sign");
-    assert_eq!(step(1).headline, "The first signature is genuine.");
-    assert_eq!(step(2).headline, "The second signature is not genuine.");
-    assert_eq!(step(3).headline, "So nothing is proved against S3.");
-    assert_eq!(step(3).signed[1].check, Check::Failed);
+    assert_eq!(lie::checked(simulation.world(), &found, 2), None);
+    assert_eq!(lie::cards(simulation.world(), &found)[1].check, Check::Failed);
 }
 
 fn signed_bank(settings: &str, then: &str) -> Simulation {
@@ -177,6 +173,7 @@ fn narrate(simulation: &Simulation) -> Narration {
         undoable: None,
         can_save: true,
         earlier_breaches: &Default::default(),
+        kept_copy: None,
         is_explaining: false,
     })
 }

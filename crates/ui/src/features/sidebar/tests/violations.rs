@@ -52,35 +52,18 @@ fn a_violation_names_those_affected_and_links_to_its_cause() {
         S1 told Bob a balance from an outdated chain.
         - Go one step back: at 0.75 s
           18 of 19 invariants still hold.
-        S2 has accepted an invalid block.
+        A server has accepted an invalid block.
         - Go to the moment: at 0.486 s
           15 of 19 invariants still hold.
         Bob’s 4 are gone. S5 became leader without block 2.
-        - Go to the vote that did it: S2 voted for S5 at 7.359 s
+        - Go to the moment: at 6.003 s
           18 of 19 invariants still hold.
-        S2 and S1 were both elected in term 2.
+        S2 and S1 have both led term 2.
         - Go to the moment: at 0.777 s
           18 of 19 invariants still hold.
-        S1 shares a block with another server, but not the blocks before it.
+        The bank no longer guarantees this: “If two chains have a block with the same index and term, they are the same up to that block.”
         - Go to the moment: at 1.268 s
           13 of 19 invariants still hold.
     "#]]
     .assert_eq(&output.replace('\u{a0}', " "));
-}
-
-#[test]
-fn only_an_unrequested_membership_is_worded_as_one() {
-    let says = |text: &str| {
-        let simulation = play_to_end(text);
-        let mut violations = simulation.checkers().violations();
-        let found = violations.find(|found| found.property == Property::ValidChain);
-        violation::describe(&simulation, found.expect("Valid Chain is violated"))
-    };
-    let tampered = include_str!("../../../../../../tests/data/rules/verification.txt");
-    assert_eq!(says(tampered), "S2 has accepted an invalid block.");
-    // The repair of revision 2 undoes a change. With a rule off, a scenario plays past a violation.
-    let undone = include_str!("../../../../../../tests/data/scenarios/repair_undoes_members.txt");
-    let (undone, _) = undone.split_once("expect").expect("the scenario has an expectation");
-    let undone = undone.replace("\ncluster ", "\ncluster revision=2 off=exactly-once ");
-    assert_eq!(says(&undone), "The members have changed, although nobody asked for that.");
 }

@@ -25,14 +25,15 @@ fn alices_balance(tab: &Tab) -> u64 {
 }
 
 #[test]
-fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
-    let sights: [&[&str]; 8] = [
+fn next_alone_shows_everything_in_three_minutes_at_auto_speed() {
+    let sights: [&[&str]; 9] = [
         &["status: \"paid\""],
-        &["Sent again", "Bob was paid once."],
+        &["Request lost", "asks for votes", "won a majority", "Sent again", "Bob was paid once."],
         &["The chain forked."],
-        &["Only the disks are left.", "3 payments were recovered."],
+        &["Watch the dashed block", "The leader replaced block"],
+        &["The bank has stopped", "3 payments were recovered"],
         &["An unsaved copy", "changed 10 to 50", "lost its zeros", "refuses to start"],
-        &["An unsaved copy", "A lie is proved"],
+        &["An unsaved copy", "to run for leader", "A lie is proved"],
         &["Waiting for the reply", "charged twice"],
         &["Waiting for the reply", "asked again and paid once"],
     ];
@@ -44,7 +45,7 @@ fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
             (0..5).for_each(|_| tab.frame(100.0));
             seen += &tab.view().sidebar;
             seen += &format!("{:?}", tab.controller.page().tracker);
-            assert!(tab.browser.now_ms.get() < 240_000.0);
+            assert!(tab.browser.now_ms.get() < 180_000.0);
         }
         println!("{} s: {expected:?}", tab.browser.now_ms.get() / 1000.0);
         for words in expected {
@@ -58,6 +59,9 @@ fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
     assert_eq!(ending.note.unwrap(), "The last three did not touch your saved bank.");
     assert!(tab.controller.session.status().is_saved());
     assert_eq!((alices_balance(&tab), running(tab.world()).count()), (70, 5));
+
+    tab.press("Keep playing");
+    assert_eq!(tab.controller.page().attacks.unwrap().score.summary(), "5 survived, 1 lost money");
 
     tab.reload();
     tab.follow(1);
@@ -148,7 +152,11 @@ fn the_progress_of_release_0_6_0_is_continued() {
 #[test]
 fn a_whole_sequence_in_the_form_of_release_0_6_0_keeps_its_ending() {
     let mut tab = Tab::open(signed(3), 7);
-    tab.follow(PRESSES);
+    // That release had no step for the heal.
+    tab.follow(3);
+    tab.reload();
+    tab.wait(20);
+    tab.follow(5);
     let ending = tab.ending().unwrap();
     let note = tab.controller.attacks_note().unwrap().replace("\"progress\"", "\"sequence\"");
     assert!(note.contains("\"sequence\""));
@@ -200,7 +208,7 @@ fn a_fault_that_other_rules_leave_no_place_for_is_reported() {
 #[test]
 fn a_proof_and_an_inspector_give_way_to_a_payment() {
     let mut tab = Tab::open(signed(5), 7);
-    tab.follow(6);
+    tab.follow(7);
     tab.send(Command::Select(ServerId::new(2).map(Selection::Server)));
     tab.press("Pay Bob");
     assert!(tab.view().has_tracker);

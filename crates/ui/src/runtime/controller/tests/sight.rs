@@ -50,8 +50,9 @@ impl View {
             view.offer("Back to your bank", Command::Return);
         }
         view.read_sidebar(&page);
-        if let Some(next) = page.attacks.as_ref().and_then(|panel| panel.next.as_ref()) {
-            view.offer(&format!("Next {}", next.label), next.command.clone());
+        if let Some(guide) = page.attacks.as_ref().and_then(|panel| panel.guide.as_ref()) {
+            let (label, command) = guide.offer.clone().unzip();
+            view.offer(&format!("Next {}", label.unwrap_or_default()), command);
         }
         view
     }

@@ -12,8 +12,8 @@ use crate::runtime::session::{Load, OpenMode, Output};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Config, Run, World};
 
-/// The real and the virtual time of one tick. That is about the ratio of Auto speed.
-const TICK_REAL_MS: f64 = 1_000.0;
+/// The virtual time that passes in a real millisecond. That is about Auto speed.
+const US_PER_REAL_MS: f64 = 100.0;
 const TICK: Span = Span::ms(100);
 
 /// The number of ticks after which a test stops waiting for the page.
@@ -69,13 +69,16 @@ impl Tab {
 
     /// Lets time pass in long steps, which cost much less than frames.
     pub(super) fn wait(&mut self, ticks: u32) {
-        for _ in 0..ticks {
-            self.browser.now_ms.set(self.browser.now_ms.get() + TICK_REAL_MS);
-            if self.controller.is_playing() {
-                self.controller.run_until(self.controller.now() + TICK, f64::INFINITY);
-            }
-            self.frame(0.0);
+        (0..ticks).for_each(|_| self.pass(TICK));
+    }
+
+    /// Lets this much virtual time pass in one step, unless the clock stands still.
+    pub(super) fn pass(&mut self, span: Span) {
+        self.browser.now_ms.set(self.browser.now_ms.get() + span.0 as f64 / US_PER_REAL_MS);
+        if self.controller.is_playing() {
+            self.controller.run_until(self.controller.now() + span, f64::INFINITY);
         }
+        self.frame(0.0);
     }
 
     /// Waits until the page has done what it has begun, or needs the visitor.

@@ -42,7 +42,10 @@ fn act(session: &mut Session, actions: &str) {
 
 fn alarm(session: &Session) -> Option<Alarm> {
     let shown = session.run.branches.shown();
-    Some(violation::in_own_bank(shown, violation::first(shown)?, &session.run.earlier_breaches))
+    let mut alarm =
+        violation::alarm(shown, violation::first(shown)?, &session.run.earlier_breaches);
+    alarm.suggestions.splice(..0, violation::way_out(shown));
+    Some(alarm)
 }
 
 fn blame(session: &Session) -> String {

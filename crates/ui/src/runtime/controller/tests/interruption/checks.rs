@@ -78,10 +78,9 @@ pub(super) fn response(tab: &Tab, command: &Command, before: &View, after: &View
 /// Words that claim something about the whole run, and the test of that claim.
 type Claim = (&'static str, fn(&Tab) -> bool);
 
-const CLAIMS: [Claim; 7] = [
+const CLAIMS: [Claim; 6] = [
     ("rule off", |tab| !tab.world().config().rules.all_on()),
     ("forgets which requests", |tab| !tab.world().config().rules.is_on(Rule::ExactlyOnce)),
-    ("All the rules are on", |tab| !has_untolerated_fault(tab.world().actions())),
     ("has_lost: false", |tab| losses::losses(tab.world()).is_empty()),
     ("An unsaved", |tab| !tab.controller.session.status().is_saved()),
     ("back at your own bank", |tab| tab.controller.session.run.kind.is_own()),

@@ -35,6 +35,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("the payment", &[], &[NEXT, Wait(1), Settle]),
     flow("the crash", PAID, &[NEXT, Wait(3), Settle]),
     flow("the partition", &[UpTo(Kind::Partition)], &[NEXT, Wait(3), Wait(3), Settle]),
+    flow("the heal", &[UpTo(Kind::Heal)], &[NEXT, Settle]),
     flow("the power cut", &[UpTo(Kind::PowerCut)], &[NEXT, Wait(3), Wait(3), Settle]),
     flow("the forgery", &[UpTo(Kind::Forgery)], &[NEXT, Wait(4), Settle]),
     flow("the lie", &[UpTo(Kind::Lie)], &[NEXT, Wait(2), Wait(2), Settle]),

@@ -148,7 +148,10 @@ fn the_menu_the_inspector_the_palette_and_the_keys_do_the_same() {
     ] {
         let controller = &mut five_servers();
         controller.skip_ms(500);
-        controller.send(Command::All(faults));
+        for fault in faults {
+            let Command::Act(action) = fault else { unreachable!() };
+            controller.act(action);
+        }
         let selection = Some(Selection::Server(id("S2")));
         controller.send(Command::Select(selection));
         let mut entries = controller.server_menu(id("S2")).entries.into_iter();

@@ -1,0 +1,72 @@
+//! The guide: the count of steps, a sentence on what to watch, and the button *Next*.
+
+use super::plan::remedies;
+use super::{Kind, Plan, SEQUENCE, Sandbox, Sequence, watch};
+use crate::model::command::{Command, Travel};
+use raftbank_sim::sim::history::Branches;
+use raftbank_sim::sim::{Action, Simulation, World};
+use raftbank_text::capitalize;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Guide {
+    /// The number of steps before the one that is offered or under way.
+    pub done: usize,
+    /// Empty if there is nothing to watch.
+    pub watch: String,
+    /// The words after "Next", and their command. `None` while a step is under way.
+    pub offer: Option<(String, Command)>,
+}
+
+impl Guide {
+    /// Offers the next part of the sequence, and names what that first does to the `own` bank.
+    pub(crate) fn of(sequence: &Sequence, own: &Simulation, shown: &World) -> Self {
+        let Some(kind) = sequence.next(own, shown) else {
+            let offer = Some(("See all results".to_owned(), Command::NextAttack));
+            return Self { done: SEQUENCE.len(), watch: String::new(), offer };
+        };
+        let attack = (kind.definition().offer)(own.world());
+        let sandbox = Sandbox::needed(kind, own, sequence);
+        let first = if sandbox.is_none() { remedies(kind, own.world()) } else { Vec::new() };
+        let label = match first[..] {
+            _ if sandbox.is_some_and(Sandbox::is_substitute) => format!("In an example, {attack}"),
+            [] => capitalize(&attack),
+            [Action::Restart { server }] => format!("Restart {server}, then {attack}"),
+            _ => format!("End the faults, then {attack}"),
+        };
+        Self {
+            done: position(kind),
+            watch: (kind.definition().preview)(shown),
+            offer: Some((label, Command::NextAttack)),
+        }
+    }
+
+    pub(crate) fn during(plan: &Plan, world: &World, is_paused: bool) -> Self {
+        let offer = is_paused.then(|| ("Continue".to_owned(), Command::Play(true)));
+        Self { done: position(plan.kind), watch: watch::during(plan, world), offer }
+    }
+
+    /// Offers the way back instead, if the past or another branch is shown. No attack is made there.
+    pub(crate) fn or_way_back(self, branches: &Branches) -> Self {
+        let live = branches.live().id();
+        let (label, travel) = if branches.viewed().id() != live {
+            ("Return to the main branch", Travel::View(live))
+        } else if branches.viewed().looks_back() {
+            ("Return to the present", Travel::Now)
+        } else {
+            return self;
+        };
+        Self {
+            watch: String::new(),
+            offer: Some((label.to_owned(), Command::Travel(travel))),
+            ..self
+        }
+    }
+
+    pub(crate) fn count(&self) -> String {
+        format!("Step {} of {}", (self.done + 1).min(SEQUENCE.len()), SEQUENCE.len())
+    }
+}
+
+fn position(kind: Kind) -> usize {
+    SEQUENCE.iter().take_while(|part| **part != kind).count()
+}

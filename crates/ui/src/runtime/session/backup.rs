@@ -1,0 +1,65 @@
+//! Keeps a copy of the user's own bank before a fault that Raft does not tolerate.
+//!
+//! The copy is an ordinary bank in the archive. The open bank goes on under its own name, with its
+//! timeline and its attacks.
+
+use super::archive::Stop;
+use super::banks::Job;
+use super::{Session, SessionError, names};
+use crate::features::banks::Entry;
+use crate::model::command::BankId;
+use raftbank_bank::disk::Image;
+
+impl Session {
+    /// Returns the copy that has the most of the shown bank's payments.
+    pub(crate) fn backup(&self) -> Option<&Entry> {
+        let is_of_shown = |entry: &&Entry| {
+            self.run.kind.is_own() && entry.copy_of.as_ref() == Some(&self.run.entry.id)
+        };
+        self.archive.entries.iter().filter(is_of_shown).max_by_key(|entry| entry.payments.count)
+    }
+
+    /// Whether a fault at the moment that is shown could destroy something saved that no copy has. A
+    /// bank that is broken already is no better than its earlier copy.
+    pub(crate) fn needs_backup(&self) -> bool {
+        let is_outdated = |copy: &Entry| {
+            copy.payments.count < self.run.entry.payments.count
+                && self.run.branches.shown().checkers().is_clean()
+        };
+        self.saves_live_branch()
+            && self.run.branches.is_live_now()
+            && self.backup().is_none_or(is_outdated)
+    }
+
+    /// Starts to archive a copy. [`Self::take_backup_outcome`] tells how that ends.
+    pub(crate) fn begin_backup(&mut self) {
+        self.update_entry();
+        let now_ms = (self.environment.unix_ms)();
+        let own = &self.run.entry;
+        let entry = Entry {
+            id: BankId::from_number((self.environment.random)()),
+            name: names::with_suffix(&own.name, " (before tampering)"),
+            version: 1,
+            is_used: true,
+            created_ms: now_ms,
+            used_ms: now_ms,
+            copy_of: Some(own.id.clone()),
+            ..own.clone()
+        };
+        self.backup_outcome = None;
+        match self.run.image() {
+            Ok(image) => self.start(Job::Backup(entry, image)),
+            Err(error) => self.backup_outcome = Some(Err(error.into())),
+        }
+    }
+
+    pub(crate) fn take_backup_outcome(&mut self) -> Option<Result<(), SessionError>> {
+        self.backup_outcome.take()
+    }
+
+    pub(super) fn archive_backup(&mut self, entry: &Entry, image: &Image) -> Result<(), Stop> {
+        self.archive.list()?;
+        let name = names::free(&entry.name, &self.taken_names(&entry.id, true));
+        self.archive.put(&Entry { name, ..entry.clone() }, Some(image))
+    }
+}
