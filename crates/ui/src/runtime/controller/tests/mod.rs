@@ -2,6 +2,7 @@
 
 mod attacks;
 mod browser;
+mod catalogue;
 mod challenges;
 mod compare;
 mod homework;

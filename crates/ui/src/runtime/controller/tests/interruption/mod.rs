@@ -71,6 +71,22 @@ fn try_cases(parity: usize) {
     assert!(faults.is_empty(), "{} of {played} cases:\n{}", faults.len(), faults.join("\n"));
 }
 
+/// Plays one interrupted case of each flow, and shows `inspect` the tab and the moves after each.
+pub(super) fn sample(seed: usize, mut inspect: impl FnMut(&Tab, &str)) {
+    for (number, flow) in (seed..).zip(FLOWS) {
+        let (before, after) = flow.steps.split_at(1 + number % flow.steps.len());
+        let interruption = [INTERRUPTIONS[number % INTERRUPTIONS.len()], Move::Settle];
+        let mut visitor = Visitor::before(flow);
+        let mut moves: Vec<String> = flow.start.iter().map(Move::to_string).collect();
+        for step in before.iter().chain(&interruption).chain(after) {
+            if visitor.try_move(*step).is_some() {
+                moves.push(step.to_string());
+                inspect(&visitor.tab, &moves.join("; "));
+            }
+        }
+    }
+}
+
 /// Plays one case, and returns its faults. Returns `None` if the interruption is not on offer.
 fn interrupt(flow: &Flow, done: usize, interruption: Move) -> Option<Vec<String>> {
     let (before, after) = flow.steps.split_at(done);

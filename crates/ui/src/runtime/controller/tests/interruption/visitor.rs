@@ -100,7 +100,7 @@ impl Visitor {
         self.faults
     }
 
-    fn try_move(&mut self, step: Move) -> Option<()> {
+    pub(super) fn try_move(&mut self, step: Move) -> Option<()> {
         let last_press = self.last_press.take();
         match step {
             Move::Press(words) => {

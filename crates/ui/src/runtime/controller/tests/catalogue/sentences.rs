@@ -1,0 +1,133 @@
+//! Writes down what a page says, a line for each of its parts.
+
+use super::super::tab::Tab;
+use crate::features::attacks::Row;
+use crate::features::diagram::ClusterDiagram;
+use crate::features::diagram::client_card::CardText;
+use crate::features::narrator::Narration;
+use crate::features::sidebar::Suggestion;
+use crate::model::selection::{Pane, ViewState};
+use crate::runtime::controller::{Controller, PageModel, Sidebar};
+
+pub(super) fn of(tab: &Tab) -> Vec<String> {
+    let page = tab.controller.page();
+    let mut lines = Vec::from_iter(page.sandbox_line().map(|title| format!("title: {title}")));
+    match &page.sidebar {
+        Sidebar::Narration => narration(&page, &mut lines),
+        Sidebar::Tamper(panel) => {
+            let buttons: Vec<_> = panel.buttons.iter().map(|(label, _)| label).collect();
+            lines.push(format!(
+                "Tamper panel: {} {} {buttons:?}",
+                panel.headline,
+                panel.notes.join(" ")
+            ));
+        }
+        Sidebar::Ending(ending) => {
+            lines.push(format!("ending: {}", ending.headline.join(" ")));
+            lines.extend(ending.rows.iter().map(attack).chain(ending.note.clone()));
+        }
+        _ => lines.push("(another panel covers the sidebar)".to_owned()),
+    }
+    if let Some(panel) = &page.attacks {
+        lines.push(format!("{}: {}", panel.title, panel.score.summary()));
+        lines.extend(panel.score.rows.iter().map(attack));
+        if let Some(guide) = &panel.guide {
+            let label =
+                guide.offer.as_ref().map_or("disabled while this step plays", |(label, _)| label);
+            lines.push(format!("guide: {}. {} [Next: {label}]", guide.count(), guide.watch));
+        }
+    }
+    lines.extend(page.notice.iter().map(|notice| format!("notice: {notice}")));
+    lines.extend(
+        page.actions
+            .iter()
+            .map(|actions| format!("buttons: {}", actions.slots.each_ref().map(offer).join(" | "))),
+    );
+    picture(&tab.controller, &mut lines);
+    let fork = page.details.strip.as_ref().and_then(|strip| strip.fork.as_ref());
+    lines.extend(fork.map(|fork| format!("note beside a block off the chain: {}", fork.note)));
+    lines.iter().map(|line| line.replace('\u{a0}', " ")).collect()
+}
+
+fn narration(page: &PageModel, lines: &mut Vec<String>) {
+    let (title, headline, footer) = page.narration.frame();
+    lines.push(format!("headline: [{}] {headline}", title.text).replace("[] ", ""));
+    let (explanation, offers) = match &*page.narration {
+        Narration::Bank(bank) => {
+            lines.push(format!("answer to Why?: {}", bank.why.reason));
+            (&bank.news, bank.way_out.as_slice())
+        }
+        Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => {
+            lines.extend(
+                alarm
+                    .signed
+                    .iter()
+                    .map(|card| format!("proof: {}: {} {:?}", card.to, card.says, card.rows[0])),
+            );
+            (&alarm.explanation, &alarm.suggestions[..])
+        }
+        Narration::Notice(notice) => (&notice.explanation, &notice.suggestions[..]),
+        Narration::Receipt(_) | Narration::Lesson(_) => (&None, &[][..]),
+    };
+    lines.extend(explanation.clone());
+    lines.extend(offers.iter().map(|suggestion| format!("offer: {}", offer(suggestion))));
+    if !footer.says.is_empty() || !footer.ways.is_empty() {
+        let buttons: Vec<_> = footer.ways.iter().map(|button| &button.name).collect();
+        lines.push(format!("footer: {} {buttons:?}", footer.says));
+    }
+    if page.narration.has_tracker() {
+        let tracker = &page.tracker;
+        let rows: Vec<_> = tracker
+            .rows
+            .iter()
+            .map(|row| format!("{:?}: {}", row.state, with_note(&row.text, &row.note)))
+            .collect();
+        lines.push(format!(
+            "tracker: {} | {}",
+            with_note(&tracker.title, tracker.status),
+            rows.join(" | ")
+        ));
+    }
+}
+
+/// Adds the captions and the cards, as a laptop has them.
+fn picture(controller: &Controller, lines: &mut Vec<String>) {
+    let view_state = ViewState { pane: Pane::new(928, 424), ..controller.diagram_view_state() };
+    let diagram = ClusterDiagram::on_page(
+        controller.simulation(),
+        &view_state,
+        &controller.screen.state.emphasis,
+        controller.page_context(),
+        None,
+    );
+    let captions: Vec<_> = diagram
+        .servers
+        .iter()
+        .filter_map(|server| Some(format!("{}: {}", server.id, server.caption.as_ref()?.words)))
+        .collect();
+    lines.push(format!("captions: {}", captions.join(" | ")));
+    for (card, place) in diagram.clients.iter().zip(diagram.layout.cards.places.iter().flatten()) {
+        let CardText { balance: (balance, _), source, .. } = CardText::of(card, place);
+        let wordings = card.lines.first().map(|line| line.wordings()).unwrap_or_default();
+        lines.push(format!(
+            "card: {} {} {}",
+            card.id,
+            with_note(&balance, &source.unwrap_or_default()),
+            wordings.join(" / ")
+        ));
+    }
+}
+
+fn attack(row: &Row) -> String {
+    let place = if row.is_elsewhere { " (in another, unsaved bank)" } else { "" };
+    format!("attack ({:?}): {} {}{place}", row.outcome, row.description, row.result)
+}
+
+fn offer(suggestion: &Suggestion) -> String {
+    let state = if suggestion.command.is_some() { "" } else { ", disabled" };
+    with_note(&suggestion.name, &suggestion.about) + state
+}
+
+fn with_note(text: &str, note: &str) -> String {
+    if note.is_empty() { text.to_owned() } else { format!("{text} ({note})") }
+}
