@@ -1,4 +1,4 @@
-//! Films the README's *Try this first*: *Next*, from the first payment to the ending.
+//! Films the README's *Try this first*: the crash, the partition and the heal.
 //!
 //! The bank is paused, and virtual time is advanced between screenshots, so the frames hardly depend
 //! on the machine's speed.
@@ -15,36 +15,38 @@ const BYTES_MAX: usize = 2_000_000;
 /// The time for which a frame is shown: one of a motion, one with new text or a pressed button, and
 /// one with a result.
 const MOTION_MS: u16 = 80;
-const READING_MS: u16 = 600;
-const RESULT_MS: u16 = 2_500;
+const READING_MS: u16 = 350;
+const RESULT_MS: u16 = 2_000;
 
 /// The virtual time between two looks at the sidebar, and the longest that one press may take.
 const SLICE_MS: u32 = 10;
 const PRESS_MS_MAX: u32 = 20_000;
 
-/// For each press, the virtual time between two frames of its motion. Only the first three have any,
-/// which keeps the file small.
-const STRIDES_MS: [Option<u32>; 9] =
-    [Some(10), Some(100), Some(100), None, None, None, None, None, None];
+/// For each press, the virtual time between two frames of its motion.
+const STRIDES_MS: [u32; 3] = [50, 70, 20];
 
 /// Scripts for *Next*. A screenshot has no pointer, so an outline marks the press.
-const OUTLINE: &str = "document.querySelector('.next-attack b').style.outline = arguments[0]";
+const OUTLINE: &str = "document.querySelector('.next-attack button').style.outline = arguments[0]";
 const PRESS: &str = "
     document.querySelector('.next-attack button').click();
     // Next starts the clock, and the key for one step stops it again.
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '.', bubbles: true }));";
 const IS_BUSY: &str =
-    "return /…|Continue/.test(document.querySelector('.next-attack')?.textContent)";
+    "return /^Next(: Continue)?$/.test(document.querySelector('.next-attack button').textContent)";
 
 /// Records the animation and saves it. Fails if it is too large for a README.
 pub async fn film(page: &Page) -> Result<(), Box<dyn Error>> {
     open_fixed_bank(page).await;
+    page.action("Pay Bob 10").click().await;
+    pass(page, 500).await;
     let mut animation = Animation::default();
-    animation.push(&page.screenshot().await, READING_MS)?;
-    for stride_ms in STRIDES_MS {
-        page.run(OUTLINE, vec![json!("3px solid var(--accent)")]).await;
-        animation.push(&page.screenshot().await, READING_MS)?;
-        page.run(OUTLINE, vec![json!("")]).await;
+    for (press, stride_ms) in STRIDES_MS.into_iter().enumerate() {
+        // The first frame has the crashed leader, and a payment on its way there.
+        if press > 0 {
+            page.run(OUTLINE, vec![json!("3px solid var(--ink)")]).await;
+            animation.push(&page.screenshot().await, READING_MS)?;
+            page.run(OUTLINE, vec![json!("")]).await;
+        }
         page.run(PRESS, vec![]).await;
         follow(page, stride_ms, &mut animation).await?;
     }
@@ -57,13 +59,12 @@ pub async fn film(page: &Page) -> Result<(), Box<dyn Error>> {
 }
 
 /// Films until *Next* has another offer. There is a frame every `stride_ms`, and one for each change
-/// of the sidebar's text. Without motion, only a change of *Your attacks* counts.
+/// of the sidebar's text.
 async fn follow(
     page: &Page,
-    stride_ms: Option<u32>,
+    stride_ms: u32,
     animation: &mut Animation,
 ) -> Result<(), Box<dyn Error>> {
-    let watched = if stride_ms.is_some() { page.sidebar() } else { page.region("Your attacks") };
     let mut shown = String::new();
     for elapsed_ms in (0..PRESS_MS_MAX).step_by(SLICE_MS as usize) {
         pass(page, SLICE_MS).await;
@@ -72,13 +73,10 @@ async fn follow(
             pass(page, 200).await;
             return animation.push(&page.screenshot().await, RESULT_MS);
         }
-        let text = watched.text().await;
+        let text = page.sidebar().text().await;
         if text != shown {
-            animation.push(
-                &page.screenshot().await,
-                if stride_ms.is_some() { READING_MS } else { 2 * READING_MS },
-            )?;
-        } else if stride_ms.is_some_and(|stride_ms| elapsed_ms.is_multiple_of(stride_ms)) {
+            animation.push(&page.screenshot().await, READING_MS)?;
+        } else if elapsed_ms.is_multiple_of(stride_ms) {
             animation.push(&page.screenshot().await, MOTION_MS)?;
         }
         shown = text;

@@ -61,7 +61,7 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
 
     // A payment, at the moment when two servers have its block.
     page.action("Pay Bob 10").click().await;
-    pass_until(page, "2 so far").await;
+    pass_until(page, "on 2 of the 3").await;
     save("docs/images/payment.png", page.screenshot().await)?;
     pass(page, 500).await;
 
