@@ -2,7 +2,6 @@
 
 use crate::text::prose::{NBSP, block, names};
 use raftbank_bank::base::{AccountId, Index, ServerId, Span};
-use raftbank_text::time::seconds;
 use raftbank_text::{count, plural};
 use std::fmt;
 
@@ -40,8 +39,8 @@ impl fmt::Display for Finding {
             Self::NoLoss => write!(f, "No money was lost."),
             Self::Elected { leader, after, paid_once } => {
                 let decimals = if *after < Span::ms(100) { 3 } else { 1 };
-                let delay = seconds(after.0, decimals).replace(' ', &NBSP.to_string());
-                write!(f, "{leader} was elected {delay} later.")?;
+                let seconds = after.0 as f64 / 1e6;
+                write!(f, "{leader} was elected {seconds:.decimals$}{NBSP}s later.")?;
                 paid_once.map_or(Ok(()), |payee| write!(f, " {payee} was paid once."))
             }
             Self::Forked { miner } => {

@@ -159,12 +159,23 @@ impl Evidence<'_> {
         };
         let row =
             Row { is_lie: kind == Some(Kind::Lie), ..Row::open(self.id(position), description) };
-        if !is_working || !result::is_answered(world, attack.at) {
+        let is_broken = !simulation.checkers().is_clean();
+        let obstacle = match &self.harm {
+            Some(harm) if !is_working && position + 1 == self.attacks.len() => {
+                Some(harm.sentence.as_str())
+            }
+            None if is_broken => Some("Undecided, because an invariant is violated."),
+            _ => (!is_working).then_some("Undecided until a leader commits again."),
+        };
+        if let Some(obstacle) = obstacle {
+            return Row { result: obstacle.to_owned(), ..row };
+        }
+        if !result::is_answered(world, attack.at) {
             return row;
         }
 
-        // An attack is not survived in a bank that has lost money, unless it came before the cause.
-        if let Some(harm) = self.harm.as_ref().filter(|harm| harm.blamed <= Some(position)) {
+        // An attack is not survived in a bank that has lost money.
+        if let Some(harm) = &self.harm {
             if harm.blamed != Some(position) {
                 return row.lost(LOSS_WITHOUT_BLAME);
             }
@@ -172,9 +183,6 @@ impl Evidence<'_> {
                 completes: kind.filter(|kind| kind.is_counted()),
                 ..row.lost(&harm.sentence)
             };
-        }
-        if self.harm.is_none() && !simulation.checkers().is_clean() {
-            return Row { result: "An invariant is violated.".to_owned(), ..row };
         }
         let finding = if is_lost_reply {
             Some(lost_reply::finding(world))

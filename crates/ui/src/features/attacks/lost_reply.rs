@@ -1,12 +1,11 @@
 //! The last attack of the sequence: the reply to a payment is dropped, so the client asks again.
 //! Without the rule that executes each request only once, it then pays twice.
 
+use super::Kind;
 use super::finding::Finding;
-use super::{Kind, Outcome, Row};
 use crate::model::queries::actions::pay;
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Rule, Span};
-use raftbank_bank::client::Status;
 use raftbank_bank::server::Packet;
 use raftbank_sim::sim::{Action, Simulation, Stamped, World};
 use raftbank_sim::trace::MessageId;

@@ -4,11 +4,10 @@
 //! answers. So a note carries the score across, with the balances that the bank must recover.
 
 use super::Sequence;
+use super::finding::Finding;
 use super::result::{is_answered, is_working, recovered};
-use super::score::{Outcome, Row, Score};
+use super::score::{Row, Score};
 use crate::compat::stored;
-use crate::features::sidebar::Headline;
-use crate::text::prose::block;
 use raftbank_bank::base::{Identity, Index, Time};
 use raftbank_sim::check::Balances;
 use raftbank_sim::sim::history::Branches;
@@ -74,9 +73,9 @@ impl Before {
         let height = self.height.min(committed.height());
         match committed.balances_at(height).map(amounts) {
             Some(balances) if balances != self.balances => {
-                row.lost(format!("The disks did not keep the balances of {}.", block(self.height)))
+                row.lost("The disks did not keep every committed payment.")
             }
-            Some(_) => row.survived(&recovered(committed, height)),
+            Some(_) => row.survived(&recovered(Time::ZERO, branches).unwrap_or(Finding::NoLoss)),
             None => row,
         }
     }

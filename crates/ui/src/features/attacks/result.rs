@@ -24,11 +24,17 @@ use std::ops::Range;
 /// shows whether the bank still has every confirmed payment.
 pub(super) fn is_working(world: &World) -> bool {
     let Claim::Leads(id) = Headline::of(world).leadership else { return false };
-    world.server(id).is_some_and(|leader| {
-        let last = leader.block_at(leader.raft().commit());
-        last.is_some_and(|block| block.term() == leader.raft().term())
-            && divergence::can_extend(world, leader, leader.raft().membership())
-    })
+    let view = world.view();
+
+    // A voter in a later term is about to depose it.
+    let is_unchallenged =
+        view.authority(id).map(|authority| authority.supporters) == view.reach(id);
+    is_unchallenged
+        && world.server(id).is_some_and(|leader| {
+            let last = leader.block_at(leader.raft().commit());
+            last.is_some_and(|block| block.term() == leader.raft().term())
+                && divergence::can_extend(world, leader, leader.raft().membership())
+        })
 }
 
 /// Whether every request has its answer that an attack at this time puts at stake. Automatic payments
@@ -46,7 +52,7 @@ pub(super) fn find(attack: &Attack, branches: &Branches) -> Option<Finding> {
     match attack.action {
         // While the clock stands still, a crash may yet become part of a power cut or a forgery.
         ActionKind::Crash { .. } if attack.at == branches.shown().world().now() => None,
-        _ if attack.is_power_cut => Some(power_cut(attack, branches).unwrap_or(Finding::NoLoss)),
+        _ if attack.is_power_cut => Some(recovered(attack.at, branches).unwrap_or(Finding::NoLoss)),
         ActionKind::Edit { server, .. } => forgery(attack, server, branches),
         ActionKind::Lie { server, .. } => lie(server, branches.shown()),
         _ => Some(succession(attack, branches).unwrap_or(Finding::NoLoss)),
@@ -133,16 +139,17 @@ fn lie(liar: ServerId, simulation: &Simulation) -> Option<Finding> {
     simulation.world().node(liar)?.tricks().is_empty().then_some(Finding::NoLoss)
 }
 
-/// Reports what the servers have recovered: the chain before the next leader's first block.
-fn power_cut(attack: &Attack, branches: &Branches) -> Option<Finding> {
+/// Reports the payments that the servers have recovered: those before the next leader's first block.
+pub(super) fn recovered(power_cut_at: Time, branches: &Branches) -> Option<Finding> {
     let committed = branches.shown().checkers().committed();
     let mut spans = branches.viewed().history().leader_spans().iter();
-    let first_term = spans.find(|led| led.span.from > attack.at)?.term;
+    let first_term = spans.find(|led| led.span.from > power_cut_at)?.term;
     let is_new = |index: &u64| {
         committed.block(Index(*index)).is_some_and(|block| block.term() >= first_term)
     };
     let first_new = (1..=committed.height().0).rev().take_while(is_new).last()?;
-    Some(recovered(committed, Index(first_new - 1)))
+    let payments = payments(committed, Index(first_new - 1))?;
+    (payments > 0).then_some(Finding::Recovered { payments })
 }
 
 /// Reports the first block that was overwritten in these turns after a heal, once all servers agree.
@@ -184,12 +191,4 @@ fn payments(committed: &Committed, height: Index) -> Option<usize> {
         Some(receipts.filter(|(_, outcome)| *outcome == bank::Outcome::Applied).count())
     };
     (0..=height.0).map(applied).sum()
-}
-
-/// Reports what the chain up to a block has brought through a power cut.
-pub(super) fn recovered(committed: &Committed, height: Index) -> Finding {
-    match payments(committed, height) {
-        Some(0) | None => Finding::NoLoss,
-        Some(payments) => Finding::Recovered { payments },
-    }
 }

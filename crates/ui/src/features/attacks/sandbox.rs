@@ -2,9 +2,9 @@
 
 use super::definition::Bank;
 use super::{Kind, Sequence, lost_reply};
-use crate::features::sidebar::rules;
+use crate::features::sidebar::{Headline, rules};
 use crate::model::queries::actions::pay;
-use crate::model::queries::repair::is_damaged;
+use crate::model::queries::repair::may_be_whole;
 use crate::model::queries::{lies, members};
 use raftbank_bank::base::{Rule, Rules, Span, Time};
 use raftbank_sim::sim::history::History;
@@ -105,7 +105,8 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
         (!rules::are_safe(world.config().rules), "lacks a rule"),
         (has_liar, "has a liar"),
         (!own.checkers().is_clean(), "has violated an invariant"),
-        (world.nodes().any(|(id, _)| is_damaged(world, id)), "has a damaged disk"),
+        (world.nodes().any(|(id, _)| !may_be_whole(world, id)), "has a damaged disk"),
+        (Headline::of(world).loss_percent.is_some(), "loses messages"),
         (world.load().is_on(), "has automatic payments"),
         (world.chaos() != Chaos::Off, "has random faults"),
         (needs_signatures && world.setup().keys.is_none(), "signs nothing"),

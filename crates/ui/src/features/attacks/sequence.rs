@@ -1,9 +1,9 @@
 //! The part that *Next* offers, and the results so far.
 
-use super::definition::Role;
 use super::result::has_payments;
-use super::{Kind, Outcome, Row, SEQUENCE};
+use super::{Kind, Row, SEQUENCE};
 use crate::model::queries::actions::{is_cut, pay};
+use crate::model::queries::repair::may_be_whole;
 use raftbank_bank::bank::Operation;
 use raftbank_sim::sim::{Chaos, Simulation, World};
 use serde::{Deserialize, Serialize};
@@ -41,6 +41,7 @@ impl Sequence {
         let mut requests = own.world().clients().flat_map(|client| client.requests());
         let needs_payment = self.finished.is_empty()
             && !self.has_stalled
+            && own.world().nodes().all(|(id, _)| may_be_whole(own.world(), id))
             && pay(own.world()).is_some()
             && requests.all(|state| state.request.operation == Operation::Balance)
             && !has_payments(own);

@@ -226,7 +226,7 @@ fn a_power_cut_that_loses_a_payment_is_red() {
     visit.run(1_000);
     visit.reload_with(old_disks);
     visit.refresh();
-    assert!(visit.result().ends_with("The disks did not keep the balances of block 2."));
+    assert!(visit.result().ends_with("The disks did not keep every committed payment."));
     assert_eq!(visit.summary(), "money lost");
 }
 
@@ -270,6 +270,7 @@ fn undoing_a_forgery_is_no_attack_and_forging_every_copy_loses_money() {
         forge(&mut visit, server);
     }
     assert_eq!(visit.summary(), "1 survived, money lost");
+    assert!(visit.newest().1.contains("No server still has Alice’s payment"));
 }
 
 #[test]

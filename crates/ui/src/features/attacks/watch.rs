@@ -1,11 +1,11 @@
 //! The guide's sentence on what to watch. It names what is in the picture, and promises no result
-//! that the engine has yet to decide. Each fits two lines of a phone.
+//! that the engine has yet to decide. Each fits three short lines on a phone.
 
 use super::plan::Stage;
 use super::{Kind, Plan};
 use crate::model::queries::{leader, running};
 use crate::text::prose::{block, names};
-use raftbank_bank::base::{Index, ServerId, Time};
+use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::{ActionKind, World};
 
@@ -33,7 +33,7 @@ None => "A server that hears no leader times out, and asks for votes. Watch who 
 fn liar_asked_to_lead(world: &World) -> Option<String> {
     world.actions().iter().rev().find_map(|stamped| {
 let ActionKind::TransferLeadership { to } = stamped.action.kind() else { return None };
-Some(format!("The page has asked {to} to run for leader, because its vote must name its real last block."))
+Some(format!("To expose {to}, the page has asked it to run for leader. Its signed vote names its last block."))
 })
 }
 
@@ -83,7 +83,7 @@ fn conflict(world: &World) -> Option<(Index, Vec<ServerId>)> {
 }
 
 pub(super) fn power_cut(_: &World) -> String {
-    "In a power cut, every server loses its memory. Watch the disks: the bank restarts from them alone.".to_owned()
+    "A power cut wipes every server’s memory. Watch them restart from their disks.".to_owned()
 }
 
 pub(super) fn forgery(_: &World) -> String {

@@ -1,6 +1,5 @@
 //! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
 
-use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::{Held, Log};
 use crate::model::queries::main_chain::{MainChain, leader_of};
 use crate::model::queries::{divergence, is_paid_in, rules};
@@ -184,7 +183,7 @@ impl Fork {
                 "The same payment is already committed in {other}block {paid}. {copy} {will} be discarded."
             );
         }
-        let when = if is_cut(world) {
+        let when = if world.view().groups().len() > 1 {
             "When the partition heals, the"
         } else if self.servers.iter().all(|id| world.server(*id).is_none()) {
             "After a restart, the"

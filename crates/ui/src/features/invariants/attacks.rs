@@ -25,16 +25,21 @@ pub(crate) fn check(simulation: &Simulation, record: &Record, score: &Score) -> 
     if (score.has_lost && !may_lose) || !score.rows.is_sorted_by_key(|row| row.id) {
         return Err(format!("attacks: {score:?}"));
     }
-    match score.rows.iter().find(|row| is_true(simulation, record, row) != Some(true)) {
+    match score
+        .rows
+        .iter()
+        .find(|row| is_true(simulation, record, row, score.has_lost) != Some(true))
+    {
         Some(row) => Err(format!("attacks: {row:?}")),
         None => Ok(()),
     }
 }
 
 /// Judges one row. Returns `None` if it names an action, a leader or a server that there is not.
-fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> {
+fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) -> Option<bool> {
     let world = simulation.world();
-    if row.outcome == Outcome::Lost {
+    // A loss is worded by the queries that their own tests check.
+    if row.outcome == Outcome::Lost || (has_lost && row.outcome == Outcome::Open) {
         return Some(true);
     }
 
@@ -62,7 +67,7 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
             let is_paid = requests.any(|state| {
                 state.submitted_at == at && record.committed.contains(&state.request.id)
             });
-            is_elected(name, &|delay| (micros..micros + 100_000).contains(&delay))
+            is_elected(name, &|delay| micros.abs_diff(delay) <= 50_000)
                 && (payment.is_empty() || is_paid)
         }
         [payments, _, "was" | "were", "recovered", ..] => {
@@ -88,7 +93,7 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
             simulation.checkers().accountability()?.lies().any(|(_, lie)| lie.liar == liar)
         }
         ["No", "money", "was", "lost."] => true,
-        ["No", "result", "yet."] => row.outcome == Outcome::Open,
+        ["No", "result", "yet."] | ["Undecided" | "Undecided,", ..] => row.outcome == Outcome::Open,
         _ => false,
     })
 }

@@ -10,7 +10,7 @@ use crate::model::command::Command;
 use crate::model::queries::actions::{self, can_afford, is_cut, minority_partition};
 use crate::model::queries::leader_id;
 use crate::model::queries::repair::needs_repair;
-use crate::text::prose::{count_in_words, number};
+use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
 use raftbank_bank::channel::Settings;
 use raftbank_sim::sim::{Action, ActionKind, Chaos, LoadRate, World};

@@ -22,8 +22,10 @@ mod wording;
 pub(crate) mod component;
 
 pub(crate) use actions::Actions;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub(crate) use claim::Absence;
 pub use claim::Claim;
-pub(crate) use claim::{Absence, Headline};
+pub(crate) use claim::Headline;
 
 use crate::model::command::Command;
 use crate::widgets::Icon;

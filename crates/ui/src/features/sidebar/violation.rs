@@ -19,8 +19,8 @@ use raftbank_bank::client::{self, Status};
 use raftbank_bank::server::{Fact, Packet, Server};
 use raftbank_raft::{Message, Role};
 use raftbank_sim::check::{Property, RuleEffect, Violation};
-use raftbank_sim::sim::{Down, Node, Simulation, World};
-use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
+use raftbank_sim::sim::{Simulation, World};
+use raftbank_sim::trace::{Event, EventId, EventKind};
 use raftbank_why::holds;
 
 const UNKNOWN_PAST: &str = "The data that this bank started from cannot tell whether a server lied or \
@@ -258,7 +258,11 @@ fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestio
         Some(cause) if trace.last_id() == event.id => {
             go("Go one step back", format!("at {}", short_time(trace.get(cause)?.at)), cause)
         }
-        _ => go("Go to the moment", format!("at {}", short_time(event.at)), event.id),
+        _ => go(
+            "Go to the moment",
+            format!("an invariant was violated at {}", short_time(event.at)),
+            event.id,
+        ),
     }
 }
 

@@ -150,15 +150,10 @@ Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
                  become the leader, and enough servers are in reach."
             ),
             Claim::NoMajority { .. } => format!(
-                "Electing a leader or committing a block takes {needed} of the servers. No server \
-                 can get that many, so the bank waits instead of risking two chains."
-            ),
+                "Electing a leader or committing a block takes a majority of {}. No server can get that, so the bank waits instead of risking two chains.", if members.is_joint() { "both the old and the new members" } else { "the members" }),
             Claim::TooDamaged(_) => "A server with a damaged disk does not start, or withholds its vote, because it could elect a leader that lacks a block. Too few votes remain."
                 .to_owned(),
-            Claim::AllDown => format!(
-                "The disks keep their blocks, but only a running server can answer. It takes \
-                 {needed} of the servers to open the bank again."
-            ),
+            Claim::AllDown => "The disks keep their blocks, but only a running server can answer. The bank opens again once it has elected a leader.".to_owned(),
         }
     }
 
@@ -176,7 +171,7 @@ Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
             let term = view.server(leader).and_then(|server| server.term).unwrap_or_default();
             return match self.members {
                 1 => format!(
-                    "{leader} is the only server, so its own vote is a majority. If it crashes, the bank stops."
+                    "{leader} is the only member, so its own vote is a majority. If it crashes, the bank stops."
                 ),
                 _ => format!(
                     "{leader} won the election for term {term}. It stays the leader as long as the \

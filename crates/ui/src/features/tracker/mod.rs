@@ -13,12 +13,10 @@ mod tests;
 
 use crate::features::clients::Account;
 use crate::model::queries::losses::{Loss, LossKind, losses};
-use crate::model::queries::running;
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule};
 use raftbank_bank::client::Status;
-use raftbank_bank::server::Server;
 use raftbank_sim::sim::history::{BranchId, Branches};
 use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
 use raftbank_why::{self as why, BlockFate, Claim, Milestone, Question, RequestProgress, Stage};

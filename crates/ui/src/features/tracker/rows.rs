@@ -220,14 +220,12 @@ impl Builder<'_> {
 fn whereabouts(stage: Stage, client: ClientId) -> Option<Row> {
     let at = |server: ServerId, text: &str| noted(RowState::Current, text, format!("at {server}"));
     Some(match stage {
-        Stage::Nowhere | Stage::SentAway(_) => {
-            row(RowState::Current, format!("Request lost. {client} will ask again"))
-        }
+        Stage::Nowhere => row(RowState::Current, format!("Request lost. {client} will ask again")),
         Stage::OnItsWay(server) => row(RowState::Current, format!("On its way to {server}")),
         Stage::Held(server) => at(server, "Waiting for a leader"),
         Stage::InLine(server) => at(server, "Waiting to be mined"),
         Stage::Mining(server, index) => at(server, &format!("Mining block {index}")),
-        Stage::InLog(..) => {
+        Stage::InLog(..) | Stage::SentAway(_) => {
             row(RowState::Current, format!("Not committed. {client} will ask again"))
         }
         Stage::Reading(server) => at(server, "Waiting to be read"),

@@ -87,7 +87,9 @@ pub(crate) fn describe(first: &Loss, all: &[Loss]) -> String {
     // The payer loses if the chain moved too much. In every other case the payee does.
     let how = match first.kind {
         LossKind::Moved(0) => {
-            format!("{loser} lost {lost}. {what} was committed, and then dropped from the chain.")
+            format!(
+                "{loser} lost {lost}. {what} was reported as paid, but the chain went on without it."
+            )
         }
         LossKind::Moved(moved) if moved > payment.amount => {
             let charged =

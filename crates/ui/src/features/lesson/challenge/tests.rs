@@ -167,7 +167,7 @@ fn each_rule_on_offer_loses_money_and_is_named() {
     let reports = [
         "Alice was charged twice: the payment was 10, but 20 left the account.",
         "Alice was charged too much: the payment was 10, but 11 left the account.",
-        "Bob lost 10. Alice’s payment of 10 was committed, and then dropped from the chain.",
+        "Bob lost 10. Alice’s payment of 10 was reported as paid, but the chain went on without it.",
     ];
     assert_eq!(offers.len(), reports.len());
     for (offer, report) in offers.into_iter().zip(reports) {

@@ -47,7 +47,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster servers=1 leader=S1
           S1 is the leader. The only server is up.
           At 0.323 s, S1 was the leader. The only server was up.
-          S1 is the only server, so its own vote is a majority. If it crashes, the bank stops.
+          S1 is the only member, so its own vote is a majority. If it crashes, the bank stops.
         cluster leader=S2; crash S2
           There is no leader. S2 has crashed.
           At 0.323 s, there was no leader. S2 had crashed.
@@ -75,11 +75,11 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5
           S1 is still the leader. No server can get a majority.
           At 0.323 s, S1 was still the leader. No server could get a majority.
-          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s
           There is no leader. No server can get a majority.
           At 0.323 s, there was no leader. No server could get a majority.
-          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
         cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5
           S1 is the leader. Four servers are unavailable.
           At 0.323 s, S1 was the leader. Four servers were unavailable.
@@ -87,14 +87,14 @@ fn the_headline_describes_only_the_cluster() {
         cluster servers=2 leader=S1; crash S1; crash S2
           The bank has stopped. Both servers are down.
           At 0.323 s, the bank had stopped. Both servers were down.
-          The disks keep their blocks, but only a running server can answer. It takes two of the servers to open the bank again.
+          The disks keep their blocks, but only a running server can answer. The bank opens again once it has elected a leader.
         cluster leader=S1; crash S1; crash S3; crash S4
           There is no leader. Three of five servers have crashed.
           At 0.323 s, there was no leader. Three of five servers had crashed.
-          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
         cluster leader=S2; crash S1; crash S3; pause S4
           S2 is still the leader. Three of five servers are unavailable.
           At 0.323 s, S2 was still the leader. Three of five servers were unavailable.
-          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
     "#]].assert_eq(&lines.concat().replace('\u{a0}', " "));
 }

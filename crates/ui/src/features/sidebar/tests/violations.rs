@@ -44,25 +44,25 @@ fn a_violation_names_those_affected_and_links_to_its_cause() {
         - Go to the vote that did it: S2 voted for S3 at 0.885 s
           15 of 19 invariants still hold.
         S3 voted twice in term 1: for S1 and for S2.
-        - Go to the moment: at 0.33 s
+        - Go to the moment: an invariant was violated at 0.33 s
           17 of 19 invariants still hold.
         Alice paid Bob 4 once, but the bank moved the money twice.
-        - Go to the moment: at 1.087 s
+        - Go to the moment: an invariant was violated at 1.087 s
           18 of 19 invariants still hold.
         S1 told Bob a balance from an outdated chain.
         - Go one step back: at 0.75 s
           18 of 19 invariants still hold.
         A server has accepted an invalid block.
-        - Go to the moment: at 0.486 s
+        - Go to the moment: an invariant was violated at 0.486 s
           15 of 19 invariants still hold.
         Bob’s 4 are gone. S5 became leader without block 2.
-        - Go to the moment: at 6.003 s
+        - Go to the moment: an invariant was violated at 6.003 s
           18 of 19 invariants still hold.
         S2 and S1 have both led term 2.
-        - Go to the moment: at 0.777 s
+        - Go to the moment: an invariant was violated at 0.777 s
           18 of 19 invariants still hold.
         The bank no longer guarantees this: “If two chains have a block with the same index and term, they are the same up to that block.”
-        - Go to the moment: at 1.268 s
+        - Go to the moment: an invariant was violated at 1.268 s
           13 of 19 invariants still hold.
     "#]]
     .assert_eq(&output.replace('\u{a0}', " "));

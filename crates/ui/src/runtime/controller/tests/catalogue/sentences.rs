@@ -6,12 +6,14 @@ use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::client_card::CardText;
 use crate::features::narrator::Narration;
 use crate::features::sidebar::Suggestion;
+use crate::model::queries::rules;
 use crate::model::selection::{Pane, ViewState};
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
 
 pub(super) fn of(tab: &Tab) -> Vec<String> {
     let page = tab.controller.page();
     let mut lines = Vec::from_iter(page.sandbox_line().map(|title| format!("title: {title}")));
+    lines.extend((page.rules_off > 0).then(|| format!("top bar: rules off: {}", page.rules_off)));
     match &page.sidebar {
         Sidebar::Narration => narration(&page, &mut lines),
         Sidebar::Tamper(panel) => {
@@ -52,23 +54,28 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
 fn narration(page: &PageModel, lines: &mut Vec<String>) {
     let (title, headline, footer) = page.narration.frame();
     lines.push(format!("headline: [{}] {headline}", title.text).replace("[] ", ""));
-    let (explanation, offers) = match &*page.narration {
-        Narration::Bank(bank) => {
-            lines.push(format!("answer to Why?: {}", bank.why.reason));
-            (&bank.news, bank.way_out.as_slice())
-        }
-        Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => {
-            lines.extend(
-                alarm
-                    .signed
-                    .iter()
-                    .map(|card| format!("proof: {}: {} {:?}", card.to, card.says, card.rows[0])),
-            );
-            (&alarm.explanation, &alarm.suggestions[..])
-        }
-        Narration::Notice(notice) => (&notice.explanation, &notice.suggestions[..]),
-        Narration::Receipt(_) | Narration::Lesson(_) => (&None, &[][..]),
-    };
+    let (explanation, offers) =
+        match &*page.narration {
+            Narration::Bank(bank) => {
+                lines.push(format!("answer to Why?: {}", bank.why.reason));
+                (&bank.news, bank.way_out.as_slice())
+            }
+            Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => {
+                lines.extend(
+                    alarm.signed.iter().map(|card| {
+                        format!("proof: {}: {} {:?}", card.to, card.says, card.rows[0])
+                    }),
+                );
+                lines.extend(
+                    alarm.rule.iter().map(|(rule, _)| {
+                        format!("This rule is still off: {}", rules::label(*rule))
+                    }),
+                );
+                (&alarm.explanation, &alarm.suggestions[..])
+            }
+            Narration::Notice(notice) => (&notice.explanation, &notice.suggestions[..]),
+            Narration::Receipt(_) | Narration::Lesson(_) => (&None, &[][..]),
+        };
     lines.extend(explanation.clone());
     lines.extend(offers.iter().map(|suggestion| format!("offer: {}", offer(suggestion))));
     if !footer.says.is_empty() || !footer.ways.is_empty() {
