@@ -121,7 +121,9 @@ impl<'a> Attack<'a> {
                 _ => format!("edited {server}’s disk"),
             },
             ActionKind::Lie { server, .. } => format!("let {server} lie"),
-            ActionKind::Tamper { from, to } => format!("tampered with a block from {from} to {to}"),
+            ActionKind::Tamper { from, to } => {
+                format!("set the link from {from} to {to} to alter a block")
+            }
             ActionKind::Drop { .. } => "dropped a message".to_owned(),
             _ => "interfered with a message".to_owned(),
         };

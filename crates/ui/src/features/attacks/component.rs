@@ -65,7 +65,10 @@ pub(crate) fn sandbox(title: &str, send: &Callback<Command>) -> Html {
 }
 
 fn row(row: &Row) -> Html {
-    let (class, spoken) = style(row.outcome);
+    let (class, spoken) = match row.outcome {
+        Outcome::Survived if row.is_sequel => ("is-sequel", "not counted"),
+        outcome => style(outcome),
+    };
     html! {
         <li {class}>
             <i role="img" aria-label={spoken}></i><b>{ &row.description }</b>{ " " }<span>{ &row.result }</span>

@@ -149,7 +149,7 @@ impl Kind {
                 offer: |_| "let a server lie".into(),
                 role: Role::Attack {
                     caveat: Some(
-                        "Raft does not prevent lies: with crashes too, money can be lost.",
+                        "Raft does not prevent a lie, which together with crashes can lose money.",
                     ),
                 },
                 bank: Bank::Copy { needs_signatures: true },

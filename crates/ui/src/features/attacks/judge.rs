@@ -157,14 +157,18 @@ impl Evidence<'_> {
                 SEQUENCE.iter().copied().find(|kind| (kind.definition().is_shown_by)(&attack));
             (kind, attack.description(self.subject, simulation.checkers().committed()))
         };
-        let row =
-            Row { is_lie: kind == Some(Kind::Lie), ..Row::open(self.id(position), description) };
+        let row = Row {
+            is_lie: kind == Some(Kind::Lie),
+            is_sequel: kind.is_some_and(|kind| !kind.is_counted()),
+            ..Row::open(self.id(position), description)
+        };
+
+        // Forging the last copy stops the bank, and can still be undone.
+        let is_last_forgery = kind == Some(Kind::Forgery) && position + 1 == self.attacks.len();
         let is_broken = !simulation.checkers().is_clean();
         let obstacle = match &self.harm {
-            Some(harm) if !is_working && position + 1 == self.attacks.len() => {
-                Some(harm.sentence.as_str())
-            }
-            None if is_broken => Some("Undecided, because an invariant is violated."),
+            Some(harm) if !is_working && is_last_forgery => Some(harm.sentence.as_str()),
+            None if is_broken => Some("An invariant is violated, so money may yet be lost."),
             _ => (!is_working).then_some("Undecided until a leader commits again."),
         };
         if let Some(obstacle) = obstacle {
@@ -210,6 +214,6 @@ impl Evidence<'_> {
             self.branches,
         )?;
         let row = Row::open(turn, format!("{} healed the network.", self.subject));
-        Some(Row { completes: Some(Kind::Heal), ..row.survived(&finding) })
+        Some(Row { is_sequel: true, completes: Some(Kind::Heal), ..row.survived(&finding) })
     }
 }

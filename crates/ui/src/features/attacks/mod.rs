@@ -163,7 +163,6 @@ impl Campaign {
         let mut results: Vec<(Kind, Row)> = Vec::new();
         for row in self.live.rows.iter().rev() {
             if let Some(kind) = row.completes
-                && !row.is_elsewhere
                 && sandbox.is_none_or(|sandbox| sandbox.is_for(kind))
                 && results.iter().all(|(newer, _)| *newer != kind)
             {

@@ -40,6 +40,9 @@ pub(crate) struct Row {
     /// Whether it took place in another, unsaved bank.
     #[serde(default)]
     pub is_elsewhere: bool,
+    /// Whether it only follows up an attack, as a heal does, and is therefore not counted.
+    #[serde(default)]
+    pub is_sequel: bool,
     pub description: String,
     pub result: String,
     pub outcome: Outcome,
@@ -102,7 +105,7 @@ impl Score {
 
     /// Counts and lists further rows, oldest first.
     pub(super) fn add(&mut self, rows: &[&Row]) {
-        for row in rows.iter().filter(|row| row.completes.is_none_or(Kind::is_counted)) {
+        for row in rows.iter().filter(|row| !row.is_sequel) {
             self.count(row);
         }
         self.rows.extend(rows[rows.len().saturating_sub(ROWS_MAX)..].iter().copied().cloned());

@@ -86,8 +86,7 @@ impl Sequence {
     /// Returns the rows that sandboxes add to the list of the visitor's own run, each with its turn there.
     pub(super) fn rows_elsewhere(&self) -> Vec<(u64, Row)> {
         let listed = self.finished.iter().filter_map(|finished| {
-            let row =
-                Row { is_elsewhere: true, completes: Some(finished.kind), ..finished.row.clone()? };
+            let row = Row { is_elsewhere: true, ..finished.row.clone()? };
             Some((finished.left_at?, row))
         });
         listed.collect()

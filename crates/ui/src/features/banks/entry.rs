@@ -3,6 +3,7 @@
 
 use crate::model::command::BankId;
 use crate::model::queries::divergence::diverged;
+use crate::model::queries::repair::is_ruined;
 use raftbank_bank::bank::Outcome;
 use raftbank_bank::base::{AccountId, Index};
 use raftbank_bank::server::Server;
@@ -38,6 +39,9 @@ pub(crate) struct Entry {
     /// The committed balances. A bank that cannot be read has none.
     pub balances: Vec<(String, u64)>,
     pub payments: PaymentCount,
+    /// Whether every disk is damaged. The balances are then the last that were known.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_ruined: bool,
     /// The bank of which this is a copy from before a forgery or a lie, until the copy is opened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub copy_of: Option<BankId>,
@@ -77,8 +81,10 @@ impl Entry {
         // Servers that have just restarted may know fewer commits than the entry does. But in a
         // broken bank, another chain of any length may have replaced the one that was summarised.
         let is_sound = simulation.checkers().is_clean();
+        let was_ruined = std::mem::replace(&mut self.is_ruined, is_ruined(simulation.world()));
+        let has_other_state = was_ruined != self.is_ruined;
         if is_sound && height <= self.payments.up_to && !self.balances.is_empty() {
-            return false;
+            return has_other_state;
         }
         let before = self.clone();
         let config = simulation.world().config();
@@ -109,7 +115,7 @@ impl Entry {
         payments.count = payments.count.saturating_add(applied as u64);
         payments.up_to = payments.up_to.max(height);
         self.is_used |= payments.count > 0;
-        *self != before
+        has_other_state || *self != before
     }
 }
 

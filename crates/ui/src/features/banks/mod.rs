@@ -112,7 +112,11 @@ impl Row {
         }
         let balance =
             |(account, held): &(String, u64)| format!("{account}\u{a0}{}", thousands(*held));
-        let balances = entry.balances.iter().map(balance).collect::<Vec<_>>().join(", ");
+        let balances = if entry.is_ruined {
+            "Every disk is damaged.".to_owned()
+        } else {
+            entry.balances.iter().map(balance).collect::<Vec<_>>().join(", ")
+        };
         let payments = entry.payments.to_string();
         let mut details = vec![payments.clone(), count(entry.servers.into(), "server")];
         if entry.is_as_in_paper {

@@ -2,6 +2,7 @@
 
 use crate::model::queries::logs::{Held, Log};
 use crate::model::queries::main_chain::{MainChain, leader_of};
+use crate::model::queries::repair::is_ruined;
 use crate::model::queries::{divergence, is_paid_in, rules};
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, ServerId};
@@ -32,6 +33,11 @@ impl Fork {
     /// Returns the fork that matters most: one that a leader extends, then the one with the most
     /// copies, then one that was overwritten since the user's last action.
     pub(crate) fn find(branches: &Branches, main: &MainChain) -> Option<Self> {
+        // Without one whole chain, there is nothing for a fork to branch from.
+        if is_ruined(main.logs.world) {
+            return None;
+        }
+
         // Logs that leave the main chain with the same block are one fork.
         let mut forks: Vec<Self> = Vec::new();
         for found in main.logs.all.iter().filter_map(|log| Self::in_log(main, log)) {
@@ -183,14 +189,7 @@ impl Fork {
                 "The same payment is already committed in {other}block {paid}. {copy} {will} be discarded."
             );
         }
-        let when = if world.view().groups().len() > 1 {
-            "When the partition heals, the"
-        } else if self.servers.iter().all(|id| world.server(*id).is_none()) {
-            "After a restart, the"
-        } else {
-            "The"
-        };
         let whose = if index <= main.committed_height() { "majority’s" } else { "other" };
-        format!("{when} {whose} block {index} {will} replace {these}.")
+        format!("The {whose} block {index} {will} replace {these}.")
     }
 }

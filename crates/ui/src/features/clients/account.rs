@@ -1,6 +1,6 @@
 //! Reads one client's balance and recent activity from the committed chain and its own requests.
 
-use crate::model::queries::repair::may_be_whole;
+use crate::model::queries::repair::is_ruined;
 use crate::model::queries::{divergence, refusals};
 use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
 use raftbank_bank::base::{AccountId, ClientId, Index, Time};
@@ -103,13 +103,11 @@ impl<'a> Account<'a> {
         let original = |index| committed.balance_at(id.account(), index);
         let reported = |server: &Server| server.committed_ledger().balance(id.account());
         let diverged = divergence::diverged(simulation);
-        let world = simulation.world();
-        let is_unread = !world.nodes().any(|(server, _)| may_be_whole(world, server));
         let account = Self {
             id,
             balance: diverged
                 .map_or_else(|| original(committed.height()), reported)
-                .filter(|_| !is_unread),
+                .filter(|_| !is_ruined(simulation.world())),
             was: None,
             simulation,
             diverged,
@@ -212,6 +210,20 @@ impl<'a> Account<'a> {
     fn is_answered_after(&self, payment: &Payment, time: Time) -> bool {
         let state = self.request(payment.id).filter(|state| payment.is_for(&state.request));
         state.is_some_and(|state| !matches!(state.status, Status::Done { at, .. } if at <= time))
+    }
+
+    /// Whether the client was told that a request is paid, and the chain of a broken bank lacks it.
+    pub(crate) fn has_lost(&self, id: RequestId) -> bool {
+        if self.simulation.checkers().is_clean() {
+            return false;
+        }
+        let Some(Status::Done { verdict: Verdict::Committed { height }, .. }) =
+            self.request(id).map(|state| state.status)
+        else {
+            return false;
+        };
+        self.blocks().any(|block| block.height() <= height)
+            && self.payments().all(|payment| payment.id != id)
     }
 
     /// Whether the payer remembers a different request by this payment's number.

@@ -44,7 +44,10 @@ impl Account<'_> {
         let refused = self.unseen_refusal();
         let answered = newest_first()
             .filter(|state| state.status != Status::Pending && Some(**state) != refused);
-        let replies = answered.take(REPLIES).map(|state| Line::of(state));
+        let replies = answered
+            .take(REPLIES)
+            .take_while(|state| !self.has_lost(state.request.id))
+            .map(|state| Line::of(state));
 
         // A closed card has one line, which a balance check needs for its answer.
         let latest = self.requests.last().map(|state| state.request.operation);

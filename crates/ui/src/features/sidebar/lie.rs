@@ -137,7 +137,8 @@ fn findings(world: &World, found: &Conviction, step: usize) -> Option<(String, S
         1 | 2 => {
             let which = if step == 1 { "first" } else { "second" };
             let because = format!(
-                "Your browser has just checked it with {liar}'s public key. It is valid for this text alone: changing one letter invalidates it."
+                "Your browser has just checked it with {liar}'s public key. It is valid for this \
+                 text alone: changing one letter invalidates it."
             );
             (format!("The {which} signature is genuine."), because)
         }

@@ -8,7 +8,7 @@ use super::{Alarm, ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::divergence::{StrandedPayment, stranded_payment};
-use crate::model::queries::repair::may_be_whole;
+use crate::model::queries::repair::is_ruined;
 use crate::model::queries::{invariants, leader, lies, most_advanced};
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::{block, short_time};
@@ -42,7 +42,7 @@ pub(crate) fn way_out(simulation: &Simulation) -> Option<Suggestion> {
         return None;
     }
     let world = simulation.world();
-    Some(if world.nodes().any(|(id, _)| may_be_whole(world, id)) {
+    Some(if !is_ruined(world) {
         let about = "from its newest chain; the old bank is kept";
         Suggestion::new(Icon::Run, "Rebuild the bank", about, Command::Banks(BanksCommand::Rebuild))
     } else {
@@ -131,6 +131,9 @@ fn in_general(property: Property) -> String {
         Property::ValidChain => "A server has accepted an invalid block.".to_owned(),
         Property::StateMachineSafety => {
             "Two servers have committed different blocks at one index.".to_owned()
+        }
+        Property::NoPhantoms => {
+            "A client can get an answer that the committed chain does not back.".to_owned()
         }
         Property::Durability => {
             "A block counts as committed, but too few disks have it.".to_owned()

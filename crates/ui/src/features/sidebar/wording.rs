@@ -144,16 +144,30 @@ impl Headline {
         };
         match &self.leadership {
             Claim::Leads(leader) => self.why_it_leads(*leader, world),
-Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader if self.loss_percent.is_some() => "A candidate needs the votes of a majority, and a leader needs its heartbeats to arrive. The network loses many of both.".to_owned(),
-Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
+            Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader
+                if self.loss_percent.is_some() =>
+            {
+                "A server that hears no heartbeats asks the others for votes. Lost messages can \
+                 depose a leader, and delay an election."
+                    .to_owned()
+            }
+            Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
                 "A server that hears no heartbeats asks the others for votes. It needs {needed} to \
                  become the leader, and enough servers are in reach."
             ),
             Claim::NoMajority { .. } => format!(
-                "Electing a leader or committing a block takes a majority of {}. No server can get that, so the bank waits instead of risking two chains.", if members.is_joint() { "both the old and the new members" } else { "the members" }),
-            Claim::TooDamaged(_) => "A server with a damaged disk does not start, or withholds its vote, because it could elect a leader that lacks a block. Too few votes remain."
+                "Electing a leader or committing a block takes a majority of {}. No server can get \
+                 that, so the bank waits instead of risking two chains.",
+                if members.is_joint() { "both the old and the new members" } else { "the members" }
+            ),
+            Claim::TooDamaged(_) => {
+                "A server with a damaged disk does not start, or withholds its vote, because it \
+                 may lack committed blocks. Too few votes remain."
+                    .to_owned()
+            }
+            Claim::AllDown => "The disks keep their blocks, but only a running server \
+                 can answer. The bank opens again once it has elected a leader."
                 .to_owned(),
-            Claim::AllDown => "The disks keep their blocks, but only a running server can answer. The bank opens again once it has elected a leader.".to_owned(),
         }
     }
 
@@ -164,7 +178,9 @@ Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
         let mut supporters = view.authority(leader).expect("it can commit").supporters;
         supporters.counted.retain(|id| !self.servers(Absence::OtherChain).contains(id));
         if !supporters.is_quorum() {
-            return "A server never gives up a block that it has committed. So too few can store the leader’s next block.".to_owned();
+            return "A server never gives up a block that it has committed. So too few \
+                    can store the leader’s next block."
+                .to_owned();
         }
         let reached = Vec::from_iter(supporters.counted);
         let first = if self.absent.is_empty() {

@@ -30,7 +30,7 @@ pub(crate) struct TamperPanel {
     pub headline: String,
     /// The block's payments and the chosen one, while there is a choice between several.
     pub payments: Option<(Vec<String>, usize)>,
-    /// The error in a typed amount.
+    /// The error in a typed amount, or the warning that no other server has the block.
     pub problem: Option<String>,
     pub defences: Vec<Defence>,
     /// The buttons. The first that has a command is the natural next step; one without a command
@@ -84,9 +84,10 @@ impl TamperPanel {
             if allows(&edit.writes(logs.world).0) && allows(&[crash]) {
                 panel.offer("Write to disk", TamperCommand::Write);
                 if defences::is_last_copy(&logs, edit) {
-                    panel
-                        .notes
-                        .push(format!("This is the last good copy of block {}.", panel.index));
+                    panel.problem.get_or_insert(format!(
+                        "This is the last good copy of block {}.",
+                        panel.index
+                    ));
                 }
                 panel.notes.extend(forecast(&logs, edit, &links, "If you write this to disk"));
             }

@@ -12,7 +12,6 @@ mod rows;
 mod tests;
 
 use crate::features::clients::Account;
-use crate::model::queries::losses::{Loss, LossKind, losses};
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule};
@@ -72,7 +71,7 @@ impl Tracker {
         let Some(progress) = why::progress(simulation.world(), simulation.trace(), id) else {
             return Self::from_chain(simulation, id);
         };
-        let (status, tone) = if is_lost(simulation, id) {
+        let (status, tone) = if Account::of(simulation, id.client).has_lost(id) {
             ("paid, then lost", RowState::Failed)
         } else {
             status(&progress)
@@ -187,13 +186,6 @@ fn locate(simulation: &Simulation, id: RequestId) -> Stage {
         Claim::Waits { stage, .. } => stage,
         _ => Stage::Decided,
     }
-}
-
-fn is_lost(simulation: &Simulation, id: RequestId) -> bool {
-    let is_gone = |loss: &Loss| {
-        loss.payment.id == id && matches!(loss.kind, LossKind::Moved(0) | LossKind::NoCopy)
-    };
-    !simulation.checkers().is_clean() && losses(simulation.world()).iter().any(is_gone)
 }
 
 fn title(id: RequestId, operation: Operation) -> String {

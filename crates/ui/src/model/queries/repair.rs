@@ -31,6 +31,11 @@ pub(crate) fn may_be_whole(world: &World, id: ServerId) -> bool {
     !is_damaged(world, id) && world.server(id).is_none_or(|server| !server.raft().is_abstaining())
 }
 
+/// Whether every server is damaged or has lost blocks, so that none can vouch for the chain.
+pub(crate) fn is_ruined(world: &World) -> bool {
+    !world.nodes().any(|(id, _)| may_be_whole(world, id))
+}
+
 /// Whether any server is being repaired.
 pub(crate) fn is_repairing(world: &World) -> bool {
     world.nodes().any(|(id, _)| world.repair_stage(id).is_some())

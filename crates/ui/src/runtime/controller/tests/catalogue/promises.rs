@@ -129,6 +129,10 @@ fn forging_the_last_good_copy_loses_nothing() {
         assert_eq!((warnings, names(&tab.controller.session).len()), (1, banks));
         assert_eq!(tab.view().button(REPAIR), None);
         assert_ne!(tab.controller.page().attacks.unwrap().score.outcome(), Outcome::Survived);
+        assert_eq!(
+            tab.controller.session.listing().entries.iter().filter(|entry| entry.is_ruined).count(),
+            1
+        );
         tab.press(WAY_BACK);
         tab.wait(20);
         assert_eq!(bobs_balance(&tab), balance);
@@ -173,6 +177,7 @@ fn a_lie_that_has_split_the_chain_is_mended_by_a_rebuild() {
         offers(&tab),
         ["Rebuild the bank", WAY_BACK, "Go to the lie", "Check the signatures"]
     );
+    assert_eq!(tab.controller.page().tracker.status, "paid, then lost");
     let listing = tab.controller.session.listing();
     assert!(listing.entries.iter().all(|entry| entry.payments.count == 0), "{:?}", listing.entries);
 }

@@ -127,7 +127,8 @@ fn picture(controller: &Controller, lines: &mut Vec<String>) {
 
 fn attack(row: &Row) -> String {
     let place = if row.is_elsewhere { " (in another, unsaved bank)" } else { "" };
-    format!("attack ({:?}): {} {}{place}", row.outcome, row.description, row.result)
+    let sequel = if row.is_sequel { ", grey, not counted" } else { "" };
+    format!("attack ({:?}{sequel}): {} {}{place}", row.outcome, row.description, row.result)
 }
 
 fn offer(suggestion: &Suggestion) -> String {
