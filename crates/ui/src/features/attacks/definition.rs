@@ -148,9 +148,7 @@ impl Kind {
             Self::Lie => Definition {
                 offer: |_| "let a server lie".into(),
                 role: Role::Attack {
-                    caveat: Some(
-                        "Raft does not prevent a lie, which together with crashes can lose money.",
-                    ),
+                    caveat: Some("Raft does not prevent lies, and a lie can lose money."),
                 },
                 bank: Bank::Copy { needs_signatures: true },
                 strike: Some(lie),

@@ -165,16 +165,16 @@ impl Evidence<'_> {
 
         // Forging the last copy stops the bank, and can still be undone.
         let is_last_forgery = kind == Some(Kind::Forgery) && position + 1 == self.attacks.len();
-        let is_broken = !simulation.checkers().is_clean();
+        let is_broken = !simulation.checkers().is_clean() && !result::has_converged(world);
         let obstacle = match &self.harm {
             Some(harm) if !is_working && is_last_forgery => Some(harm.sentence.as_str()),
-            None if is_broken => Some("An invariant is violated, so money may yet be lost."),
-            _ => (!is_working).then_some("Undecided until a leader commits again."),
+            None if is_broken => Some("An invariant is violated. No money is known to be lost."),
+            _ => None,
         };
         if let Some(obstacle) = obstacle {
             return Row { result: obstacle.to_owned(), ..row };
         }
-        if !result::is_answered(world, attack.at) {
+        if !is_working || !result::is_answered(world, attack.at) {
             return row;
         }
 

@@ -37,6 +37,13 @@ pub(super) fn is_working(world: &World) -> bool {
         })
 }
 
+/// Whether every member is present and has the leader's chain, except for one liar. A violated
+/// invariant, such as a commit on too few disks, has then left nothing at risk.
+pub(super) fn has_converged(world: &World) -> bool {
+    let liar = world.nodes().find(|(_, node)| !node.tricks().is_empty()).map(|(id, _)| id);
+    Headline::of(world).absent.is_empty() && settled_leader(world, liar).is_some()
+}
+
 /// Whether every request has its answer that an attack at this time puts at stake. Automatic payments
 /// never end, so of those only the earlier ones count.
 pub(super) fn is_answered(world: &World, attack_at: Time) -> bool {

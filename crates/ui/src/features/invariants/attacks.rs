@@ -93,7 +93,7 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) 
             simulation.checkers().accountability()?.lies().any(|(_, lie)| lie.liar == liar)
         }
         ["No", "money", "was", "lost."] => true,
-        ["No", "result", "yet."] | ["Undecided", ..] => row.outcome == Outcome::Open,
+        ["No", "result", "yet."] => row.outcome == Outcome::Open,
         ["An", "invariant", ..] => !simulation.checkers().is_clean(),
         _ => false,
     })

@@ -29,11 +29,9 @@ const STEPS: usize = 4;
 pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction) -> Alarm {
     let (world, lie) = (simulation.world(), &found.lie);
     let liar = lie.liar;
-    let take_out = remove_member(world, liar)
-        .filter(|_| simulation.checkers().is_clean() && can_go_on_without(world, liar))
-        .map(|action| {
-            let others = number(members(world).all().count() - 1);
-            let about = format!("the other {others} continue without it");
+    let take_out =
+        remove_member(world, liar).filter(|_| can_go_on_without(world, liar)).map(|action| {
+            let about = "a majority continues without it";
             let name = format!("Remove {liar} from the cluster");
             Suggestion::new(Icon::Leave, name, about, Command::Act(action))
         });
@@ -54,14 +52,13 @@ pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction
     }
 }
 
-/// Whether an honest leader can commit a server's removal, which takes both the old and the new members.
+/// Whether the leader can commit a server's removal, which takes both the old and the new members.
 fn can_go_on_without(world: &World, liar: ServerId) -> bool {
     let Some(leader) = leader(world) else { return false };
     let old = leader.raft().membership();
     let new = with_member(old, liar, false, false);
     let others_are_honest = world.nodes().all(|(id, node)| id == liar || node.tricks().is_empty());
-    leader.id() != liar
-        && others_are_honest
+    others_are_honest
         && world.view().can_commit(leader.id())
         && new.is_some_and(|new| can_extend(world, leader, &new))
 }

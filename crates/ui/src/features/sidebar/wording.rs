@@ -190,8 +190,8 @@ impl Headline {
                     "{leader} is the only member, so its own vote is a majority. If it crashes, the bank stops."
                 ),
                 _ => format!(
-                    "{leader} won the election for term {term}. It stays the leader as long as the \
-                     others keep hearing its heartbeats."
+                    "{leader} won the election for term {term}. Each of its heartbeats resets a \
+                     follower’s election timeout."
                 ),
             };
         } else if cut_off.is_empty() {

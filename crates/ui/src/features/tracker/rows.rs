@@ -67,6 +67,7 @@ pub(crate) fn of(progress: &RequestProgress, locate: &dyn Fn() -> Stage) -> Vec<
         rows: Vec::new(),
         retries: 0,
         busy_row: None,
+        majority_row: None,
         is_decided: false,
     };
     if !matches!(progress.milestones.first(), Some((_, Milestone::Sent(_)))) {
@@ -91,6 +92,8 @@ struct Builder<'a> {
     retries: usize,
     /// The position of the latest row about a server that was too busy.
     busy_row: Option<usize>,
+    /// The position at which the latest block reached a majority. Retries may follow before its commit.
+    majority_row: Option<usize>,
     /// Whether the bank has committed or answered the request, so that only the reply is missing.
     is_decided: bool,
 }
@@ -112,7 +115,13 @@ impl Builder<'_> {
                 self.rows.push(row(RowState::DeadEnd, format!("{server} was too busy")));
                 self.busy_row = Some(self.rows.len() - 1);
             }
-            Milestone::Mined(mined) => self.rows.push(naming_block(mined_row(mined))),
+            Milestone::Mined(mined) => {
+                self.rows.push(naming_block(mined_row(mined)));
+                self.majority_row = None;
+            }
+            Milestone::Stored { copies: Some(copies), .. } if copies.is_quorum() => {
+                self.majority_row.get_or_insert(self.rows.len());
+            }
             Milestone::Committed { index, outcome, copies, .. } => {
                 self.add_commit(*index, *outcome, copies.as_ref());
             }
@@ -145,11 +154,17 @@ impl Builder<'_> {
             let text = if refusal.is_some() { "Refused" } else { "Paid again" };
             return self.rows.push(noted(RowState::Failed, text, format!("in block {index}")));
         }
-        let majority = copies.filter(|copies| copies.is_quorum());
-        self.rows.extend(majority.map(|copies| row(RowState::Done, replicated(copies))));
+        if let Some(copies) = copies.filter(|copies| copies.is_quorum()) {
+            self.add_majority(copies);
+        }
         let text = if refusal.is_some() { BLOCK_COMMITTED } else { COMMITTED };
         self.rows.push(row(RowState::Done, text));
         self.rows.extend(refusal.map(refused));
+    }
+
+    fn add_majority(&mut self, copies: &Tally) {
+        let position = self.majority_row.unwrap_or(self.rows.len());
+        self.rows.insert(position, row(RowState::Done, replicated(copies)));
     }
 
     /// Adds the steps that have not happened yet, and the reply.
@@ -183,7 +198,7 @@ impl Builder<'_> {
 
     /// Lists the step that is under way, in the present tense, and those up to the commit. Returns
     /// `None` if only the reply is missing.
-    fn steps_to_decision(&self) -> Option<Vec<Row>> {
+    fn steps_to_decision(&mut self) -> Option<Vec<Row>> {
         let RequestProgress { request, milestones, mining, .. } = self.progress;
         let replicating = milestones.iter().rev().find_map(|(_, milestone)| match milestone {
             Milestone::Mined(MinedBlock {
@@ -193,10 +208,8 @@ impl Builder<'_> {
         });
         if let Some((copies, is_refused)) = replicating {
             return Some(if copies.is_quorum() {
-                vec![
-                    row(RowState::Done, replicated(copies)),
-                    row(RowState::Current, "Waiting for the commit"),
-                ]
+                self.add_majority(copies);
+                vec![row(RowState::Current, "Waiting for the commit")]
             } else {
                 let stored = copies.counted.len();
                 let text =
@@ -259,7 +272,7 @@ fn replicated(copies: &Tally) -> String {
 fn decision(verdict: Verdict) -> Vec<Row> {
     let done = |text: String| Some(naming_block(row(RowState::Done, text)));
     let first = match verdict {
-        Verdict::Committed { height } => done(format!("Committed in block {height}")),
+        Verdict::Committed { height } => done(format!("Reported as paid in block {height}")),
         Verdict::Balance { height, .. } => done(format!("Read at block {height}")),
         Verdict::Refused { .. }
         | Verdict::Invalid { .. }

@@ -141,6 +141,14 @@ fn detours_add_rows() {
 }
 
 #[test]
+fn a_block_that_reached_a_majority_before_a_retry_is_listed_before_it() {
+    let rows = tracked(&[format!(
+        "{PAY}; cut S1 -> S2; cut S3 -> S2; cut S4 -> S2; cut S5 -> S2; run until Alice answered"
+    )]);
+    assert!(rows.find("Replicated to 3").unwrap() < rows.find("Sent again").unwrap(), "{rows}");
+}
+
+#[test]
 fn a_past_payment_counts_the_voters_of_its_time() {
     let bank = play(
         "cluster servers=6 spares=1 leader=S2; members S1-S2-S3-S4-S5 learners S6; run 1s; \

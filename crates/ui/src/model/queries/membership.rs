@@ -43,6 +43,17 @@ pub(crate) fn members_for<'a>(
 
 /// Returns a server's place in the membership that it is shown with.
 pub(crate) fn member_kind(view: &ClusterView, server: &ServerView) -> MemberKind {
+    // Without a leader, the newest membership may be uncommitted, and others may still need this vote.
+    let is_voter_for = |other: &ServerView| {
+        other.id != server.id
+            && other
+                .members
+                .as_ref()
+                .is_some_and(|members| members.is_joint() && members.is_voter(server.id))
+    };
+    if view.leader().is_none() && view.up().any(is_voter_for) {
+        return MemberKind::Voter;
+    }
     match members_for(view, server) {
         Some(members) if !members.contains(server.id) => MemberKind::NonMember,
         Some(members) if !members.is_voter(server.id) => MemberKind::Learner,

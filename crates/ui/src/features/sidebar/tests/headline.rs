@@ -43,7 +43,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S2; Alice: transfer Bob 1; run 20ms
           S2 is the leader. All five servers are up.
           At 0.323 s, S2 was the leader. All five servers were up.
-          S2 won the election for term 1. It stays the leader as long as the others keep hearing its heartbeats.
+          S2 won the election for term 1. Each of its heartbeats resets a follower’s election timeout.
         cluster servers=1 leader=S1
           S1 is the leader. The only server is up.
           At 0.323 s, S1 was the leader. The only server was up.

@@ -79,6 +79,19 @@ fn the_partition_forks_the_chain_whatever_the_miners_luck() {
 }
 
 #[test]
+fn each_step_takes_one_press_whatever_the_timing() {
+    for seed in 0..effort(1, 12) {
+        let mut tab = Tab::open(signed(3 + (seed % 3) as u8), seed);
+        tab.follow(PRESSES);
+        assert_eq!(
+            tab.ending().map(|ending| ending.headline),
+            Some(VERDICT.map(str::to_owned)),
+            "seed {seed}"
+        );
+    }
+}
+
+#[test]
 fn other_banks_take_the_attacks_themselves() {
     let rules = signed(3).rules;
     let banks = [
