@@ -25,28 +25,44 @@ pub(super) fn during(plan: &Plan, world: &World) -> String {
 /// Explains the election that an attack has made necessary.
 fn election(world: &World) -> String {
     match leader(world).filter(|leader| world.view().can_commit(leader.id())) {
-Some(leader) => format!("{} won a majority of the votes, and leads term {}. Watch it mine, and fill the disks that it reaches.", leader.id(), leader.raft().term()),
-None => "A server that hears no leader times out, and asks for votes. Watch who gets a majority.".to_owned(),
-}
+        Some(leader) => format!(
+            "{} won a majority of the votes, and leads term {}. Watch it mine, and \
+             fill the disks that it reaches.",
+            leader.id(),
+            leader.raft().term()
+        ),
+        None => "A server that hears no leader times out, and asks for votes. Watch who \
+             gets a majority."
+            .to_owned(),
+    }
 }
 
 fn liar_asked_to_lead(world: &World) -> Option<String> {
     world.actions().iter().rev().find_map(|stamped| {
-let ActionKind::TransferLeadership { to } = stamped.action.kind() else { return None };
-Some(format!("To expose {to}, the page has asked it to run for leader. Its signed vote names its last block."))
-})
+        let ActionKind::TransferLeadership { to } = stamped.action.kind() else { return None };
+        Some(format!(
+            "To expose {to}, the page has asked it to run for leader. Its signed \
+             vote names its last block."
+        ))
+    })
 }
 
 pub(super) fn payment(_: &World) -> String {
-    "Watch the disks. The leader mines the payment into a block, and commits it once a majority has it.".to_owned()
+    "Watch the disks. The leader mines the payment into a block, and commits \
+     it once a majority has it."
+        .to_owned()
 }
 
 pub(super) fn crash(_: &World) -> String {
-    "Watch the followers’ rings, their election timeouts. Without a leader’s heartbeats, they run out.".to_owned()
+    "Watch the followers’ rings, their election timeouts. Without a leader’s \
+     heartbeats, they run out."
+        .to_owned()
 }
 
 pub(super) fn partition(_: &World) -> String {
-    "The leader will get a payment while it is cut off from the majority. Watch the disks on both sides.".to_owned()
+    "The leader will get a payment while it is cut off from the majority. \
+     Watch the disks on both sides."
+        .to_owned()
 }
 
 pub(super) fn heal(world: &World) -> String {
@@ -87,7 +103,9 @@ pub(super) fn power_cut(_: &World) -> String {
 }
 
 pub(super) fn forgery(_: &World) -> String {
-    "Watch a block’s hash when its amount is changed, and then the server that reads it from its disk.".to_owned()
+    "Watch a block’s hash when its amount is changed, and then the server \
+     that reads it from its disk."
+        .to_owned()
 }
 
 pub(super) fn lie(_: &World) -> String {
@@ -95,10 +113,13 @@ pub(super) fn lie(_: &World) -> String {
 }
 
 pub(super) fn rule_off(_: &World) -> String {
-    "Alice asks again if her reply is lost. Watch her balance in a bank that does not recognize a retry.".to_owned()
+    "Alice asks again if her reply is lost. Watch her balance in a bank that \
+     does not recognize a retry."
+        .to_owned()
 }
 
 pub(super) fn rule_on(_: &World) -> String {
-    "Watch Alice’s balance when the same reply is lost, in a bank that recognizes her retry."
+    "Watch Alice’s balance when the same reply is lost, in a bank that \
+     recognizes her retry."
         .to_owned()
 }

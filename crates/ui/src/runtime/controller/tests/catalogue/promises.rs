@@ -171,7 +171,9 @@ fn only_a_lie_by_hand_adds_a_bank() {
 
 #[test]
 fn a_lie_that_has_split_the_chain_is_mended_by_a_rebuild() {
-    let moves = "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; wait 500; crash $L; crash $2; lie $1 off; restart $3; restart $4; wait 2000; restart $L; restart $2; wait 1000; press Show the";
+    let moves = "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; \
+                 wait 500; crash $L; crash $2; lie $1 off; restart $3; restart $4; \
+                 wait 2000; restart $L; restart $2; wait 1000; press Show the";
     let tab = visit(5, moves).play(0, &mut |_, _| {});
     assert_eq!(
         offers(&tab),
