@@ -6,12 +6,10 @@
 use super::record::{Record, Reign};
 use super::visit;
 use crate::features::attacks::{Attacker, Campaign, Outcome, Row, Score};
-use crate::model::queries::actions::is_cut;
-use crate::model::queries::{faults, members, votes_needed};
-use crate::text::prose::number;
+use crate::model::queries::faults;
 use raftbank_bank::base::{Hash, Index, ServerId, Term, Time};
+use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
-use raftbank_sim::sim::{Simulation, World};
 
 pub(crate) fn score(bank: &Branches) -> Score {
     let mut campaign = Campaign::default();

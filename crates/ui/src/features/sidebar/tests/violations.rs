@@ -5,7 +5,6 @@ use crate::model::command::Command;
 use crate::testing::play_to_end;
 use expect_test::expect;
 use raftbank_bank::base::Rule;
-use raftbank_sim::check::Property;
 use raftbank_sim::trace::EventId;
 
 /// Returns the narration of the violation that occurs without a rule, with its suggested jump.

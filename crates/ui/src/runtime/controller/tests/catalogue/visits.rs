@@ -6,7 +6,6 @@ use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, Travel};
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
-use raftbank_bank::bank::MAX_OUTSTANDING;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
 use raftbank_sim::sim::Config;
 
