@@ -58,7 +58,8 @@ pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
     // A new leader that already has the payment mines no empty block, so the height varies.
     let height =
         page.wait_for("the payment is committed", async || second_height(page).await).await;
-    strip.shows(&format!("The same payment is already committed in block {height}.")).await;
+    let block = if height == 3 { "the other block" } else { "block" };
+    strip.shows(&format!("The same payment is already committed in {block} {height}.")).await;
     page.named("Heal the network").click().await;
     strip.shows(&format!("discarded by {leader}")).await;
     page.wait_until("Bob is paid once", async || page.balance("Bob").await == Some(111)).await;
