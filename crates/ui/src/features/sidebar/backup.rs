@@ -11,7 +11,7 @@ pub(crate) fn refused(why: &str, go_on: Command) -> Notice {
     ];
     Notice {
         title: Title::new(Tone::Name, "Your saved bank"),
-        headline: "There is no room for a copy of your bank, so nothing was changed.".to_owned(),
+        headline: "A copy of your bank could not be saved, so nothing was changed.".to_owned(),
         explanation: Some(format!(
             "{} A forgery or a lie can destroy the bank for good.",
             sentence(why)

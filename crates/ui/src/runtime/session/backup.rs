@@ -19,13 +19,9 @@ impl Session {
         self.archive.entries.iter().filter(is_of_shown).max_by_key(|entry| entry.payments.count)
     }
 
-    /// Whether a fault at the moment that is shown could destroy something saved that no copy has. A
-    /// bank that is broken already is no better than its earlier copy.
+    /// Whether a fault at the moment that is shown could destroy something saved that no copy has.
     pub(crate) fn needs_backup(&self) -> bool {
-        let is_outdated = |copy: &Entry| {
-            copy.payments.count < self.run.entry.payments.count
-                && self.run.branches.shown().checkers().is_clean()
-        };
+        let is_outdated = |copy: &Entry| copy.payments.count < self.run.entry.payments.count;
         self.saves_live_branch()
             && self.run.branches.is_live_now()
             && self.backup().is_none_or(is_outdated)

@@ -170,6 +170,16 @@ fn only_a_lie_by_hand_adds_a_bank() {
 }
 
 #[test]
+fn a_broken_bank_gets_a_copy_of_its_later_payments() {
+    let moves = "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; \
+                 lie $1 off; crash $L; restart $2; wait 2000; pay; pay";
+    let mut tab = visit(3, moves).play(0, &mut |_, _| {});
+    assert!(!tab.controller.simulation().checkers().is_clean());
+    make(&mut tab, "lie S2 vote-for-all", &mut |_| {});
+    assert_eq!(names(&tab.controller.session).len(), 3);
+}
+
+#[test]
 fn a_lie_that_has_split_the_chain_is_mended_by_a_rebuild() {
     let moves = "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; \
                  wait 500; crash $L; crash $2; lie $1 off; restart $3; restart $4; \
