@@ -82,8 +82,8 @@ impl<'a> BankLayer<'a> {
         queries::actions::remedy(self.simulation.world(), id).is_some()
     }
 
-    /// Judges a disk by the chain that the bank goes on with, if it has left the one that was
-    /// committed first. The blocks that it left behind are the faulty ones.
+    /// Marks a disk's blocks as faulty if they were committed, but the bank has since gone on with a
+    /// different chain.
     pub(super) fn mark_lost_blocks(&self, server: &mut ServerMark) {
         let world = self.world();
         let Some(bank) = diverged(self.simulation) else { return };

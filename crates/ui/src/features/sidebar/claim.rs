@@ -56,7 +56,7 @@ pub(crate) enum Absence {
     CannotReach,
     /// Only the link from the leader to it is cut.
     CannotHear,
-    /// It has committed another chain than the leader, and so takes no more blocks.
+    /// Its committed chain differs from the leader's, so it takes no more blocks.
     OtherChain,
     Paused,
     Crashed,
