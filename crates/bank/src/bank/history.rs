@@ -1,16 +1,20 @@
-//! Imports earlier payments from a text file with one `from to amount` per line.
+//! Reads a list of payments, with one `from to amount` per line.
 //!
 //! ```text
-//! # Payments made before the cluster existed.
-//! Alice Bob 10
-//! 2 3 5          # accounts may be numbers, too
+//! from,to,amount
+//! Alice,Bob,10
+//! (B, C, 5)      # accounts may be letters
+//! 3 1 2          # or numbers
 //! ```
 //!
-//! Empty lines and `#` comments are skipped. The payments are applied to the opening balances
-//! before the chain starts, so they do not appear in any session. Genesis commits to the result.
+//! Numbers count from 0 if an account in the list is 0, and otherwise from 1.
+//!
+//! A *history* is such a list that is applied to the opening balances before the chain starts, so
+//! its payments do not appear in any session. Genesis commits to the result.
 
+use super::payment_table::{Row, Table};
 use super::{AmountError, Ledger, Refusal, parse_amount};
-use crate::base::{AccountId, quote};
+use crate::base::{AccountId, MAX_CLIENTS, quote};
 use raftbank_input as input;
 use std::fmt;
 
@@ -33,6 +37,16 @@ pub struct Payment {
     pub amount: u64,
 }
 
+/// The payments of a list.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PaymentList {
+    pub payments: Vec<Payment>,
+    /// Whether the list numbers its first account 0.
+    pub counts_from_zero: bool,
+}
+
 /// An error from parsing or replaying a history file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HistoryError {
@@ -43,7 +57,7 @@ pub enum HistoryError {
     #[error("the history has too many lines: at most {MAX_LINES}")]
     TooManyLines,
     /// A line is invalid. Only the first such line is reported.
-    #[error("line {number} of the history, '{text}': {problem}")]
+    #[error("line {number}, '{text}': {problem}")]
     Line {
         /// Line number, starting at 1.
         number: usize,
@@ -61,10 +75,13 @@ pub enum Problem {
     #[error("something is missing: write 'from to amount', like 'Alice Bob 10'")]
     MissingWords,
     /// The line has more than three words.
-    #[error("there are too many words: write 'from to amount', one payment a line")]
+    #[error(
+        "there are too many words: write 'from to amount', one payment a line. Other columns, such \
+         as a list of live servers, are not supported"
+    )]
     ExtraWords,
-    /// A word is not an account name or number.
-    #[error("'{0}' is not an account: write {choices}", choices = account_choices())]
+    /// A word is not an account's name, letter or number.
+    #[error("'{0}' is not an account: {choices}", choices = account_choices())]
     NoAccount(String),
     /// The payer is also the receiver.
     #[error("payer and receiver are the same: name two different accounts")]
@@ -96,12 +113,32 @@ pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
     if text.lines().nth(MAX_LINES).is_some() {
         return Err(HistoryError::TooManyLines);
     }
-    let numbered = text.lines().enumerate().map(|(position, line)| (position + 1, line));
-    let payments = numbered.filter_map(|(number, line)| match parse_line(number, line) {
-        Ok(payment) => payment.map(Ok),
-        Err(problem) => Some(Err(HistoryError::Line { number, text: quote(line.trim()), problem })),
+    read(&text, MAX_LINES).map(|list| list.payments)
+}
+
+/// Reads the first `count` payments of a text whose line endings are normalized.
+#[doc(hidden)]
+pub fn read(text: &str, count: usize) -> Result<PaymentList, HistoryError> {
+    let table = Table::of(text);
+    let counts_from_zero = table.rows().take(count).any(|row| {
+        table
+            .columns(&row)
+            .is_some_and(|[from, to, _]| [from, to].map(str::parse).contains(&Ok(0_u8)))
     });
-    payments.collect()
+    let payments = table.rows().take(count).map(|row| {
+        payment(&table, &row, counts_from_zero).map_err(|problem| HistoryError::Line {
+            number: row.line,
+            text: quote(row.text.trim()),
+            problem,
+        })
+    });
+    Ok(PaymentList { payments: payments.collect::<Result<_, _>>()?, counts_from_zero })
+}
+
+/// Whether a text appears to be a list of payments. It may still have wrong lines.
+#[doc(hidden)]
+pub fn is_list(text: &str) -> bool {
+    Table::of(text).resembles_payments()
 }
 
 /// Applies the payments in order to a copy of `opening`. Fails at the first one that cannot be
@@ -129,40 +166,38 @@ fn pay(ledger: &mut Ledger, payment: &Payment) -> Result<(), Problem> {
         .map_err(|Refusal::InsufficientFunds { balance }| Problem::Overdraft { from, balance })
 }
 
-/// Parses one line. Returns `None` for a blank line or a comment.
-fn parse_line(number: usize, line: &str) -> Result<Option<Payment>, Problem> {
-    let content = line.split('#').next().unwrap_or_default();
-    let mut words = content.split_whitespace();
-    let Some(from) = words.next() else {
-        return Ok(None);
-    };
-    let (Some(to), Some(amount)) = (words.next(), words.next()) else {
-        return Err(Problem::MissingWords);
-    };
-    if words.next().is_some() {
-        return Err(Problem::ExtraWords);
-    }
-    let from = account(from)?;
-    let to = account(to)?;
+fn payment(table: &Table, row: &Row, counts_from_zero: bool) -> Result<Payment, Problem> {
+    let [from, to, amount] = table.columns(row).ok_or(match row.words.len() {
+        ..3 => Problem::MissingWords,
+        _ => Problem::ExtraWords,
+    })?;
+    let from = account(from, counts_from_zero)?;
+    let to = account(to, counts_from_zero)?;
     if from == to {
         return Err(Problem::ToOneself);
     }
     let amount = parse_amount(amount).map_err(Problem::Amount)?;
-    Ok(Some(Payment { line: number, from, to, amount }))
+    Ok(Payment { line: row.line, from, to, amount })
 }
 
 fn account_choices() -> String {
-    let first = AccountId::first(1).next().expect("there are accounts");
-    let last = AccountId::first(u8::MAX).last().expect("there are accounts");
+    let names = raftbank_text::list_with(AccountId::first(MAX_CLIENTS), "or");
     format!(
-        "a name from {first} to {last}, or a number from {} to {}",
-        first.number(),
-        last.number()
+        "a bank has at most {MAX_CLIENTS} accounts. Write {names}, or that name's first letter. \
+         Numbers go from 1 to {MAX_CLIENTS}, or from 0 to {} in a list with an account 0",
+        MAX_CLIENTS - 1
     )
 }
 
-fn account(word: &str) -> Result<AccountId, Problem> {
-    word.parse().map_err(|_| Problem::NoAccount(quote(word)))
+fn account(word: &str, counts_from_zero: bool) -> Result<AccountId, Problem> {
+    let is_meant = |account: &AccountId| match word.parse::<u8>() {
+        Ok(number) => number == account.number() - u8::from(counts_from_zero),
+        Err(_) => {
+            let name = account.name();
+            word.eq_ignore_ascii_case(name) || word.eq_ignore_ascii_case(&name[..1])
+        }
+    };
+    AccountId::first(MAX_CLIENTS).find(is_meant).ok_or_else(|| Problem::NoAccount(quote(word)))
 }
 
 impl fmt::Display for Payment {

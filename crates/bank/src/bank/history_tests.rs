@@ -38,9 +38,12 @@ fn errors_in_a_history_name_the_line() {
         ("Alice pays Bob 3", ExtraWords),
         ("Mallory Bob 3", unknown("Mallory")),
         ("Alice Mallory 3", unknown("Mallory")),
-        ("0 1 3", unknown("0")),
+        ("0 8 3", unknown("8")),
+        ("A I 3", unknown("I")),
         ("1 9 3", unknown("9")),
-        ("Alice,Bob 3 4", unknown("Alice,Bob")),
+        ("Alice,Bob,1,000", ExtraWords),
+        ("(A, B, 3), [S1, S2]", ExtraWords),
+        ("from to amount", unknown("from")),
         ("Alice alice 3", ToOneself),
         ("1 Alice 3", ToOneself),
         ("Alice Bob x", Amount(NotANumber)),
@@ -60,12 +63,13 @@ fn messages_give_the_line_the_problem_and_a_fix() {
     let message = |text| parse(text).expect_err("a bad history").to_string();
     assert_eq!(
         message("\nAlice Bob 1.5"),
-        "line 2 of the history, 'Alice Bob 1.5': enter a whole number using digits only, such as 1000"
+        "line 2, 'Alice Bob 1.5': enter a whole number using digits only, such as 1000"
     );
     assert_eq!(
         message("Mallory Bob 1"),
-        "line 1 of the history, 'Mallory Bob 1': 'Mallory' is not an account: write a name from \
-         Alice to Heidi, or a number from 1 to 8"
+        "line 1, 'Mallory Bob 1': 'Mallory' is not an account: a bank has at most 8 accounts. Write \
+         Alice, Bob, Carol, Dave, Erin, Frank, Grace or Heidi, or that name's first letter. \
+         Numbers go from 1 to 8, or from 0 to 7 in a list with an account 0"
     );
 }
 
@@ -101,7 +105,7 @@ fn an_overdraft_in_a_history_names_its_line() {
     let error = replay(&opening, &payments).expect_err("an overdraft");
     assert_eq!(
         error.to_string(),
-        "line 3 of the history, 'Bob Carol 16': Bob has only 15 at that point: \
+        "line 3, 'Bob Carol 16': Bob has only 15 at that point: \
          lower the amount or raise the opening balance"
     );
 }
@@ -113,5 +117,74 @@ fn payments_need_existing_accounts() {
         let problem = Problem::NotOpened(account(8));
         let line = HistoryError::Line { number: 1, text: text.to_owned(), problem };
         assert_eq!(replay(&bank_of(&[10, 10]), &payments), Err(line));
+    }
+}
+
+fn written(text: &str) -> Vec<String> {
+    parse(text).expect(text).iter().map(Payment::to_string).collect()
+}
+
+#[test]
+fn numbers_count_from_zero_only_if_an_account_is_zero() {
+    assert_eq!(written("1 2 10\n2 3 100 # 0"), ["Alice Bob 10", "Bob Carol 100"]);
+    assert_eq!(written("1 2 10\n7 0 5"), ["Bob Carol 10", "Heidi Alice 5"]);
+}
+
+#[test]
+fn a_header_is_skipped_and_orders_the_columns() {
+    for text in [
+        "from,to,amount\n1,2,3",
+        "von;an;Betrag\n1;2;3",
+        "Exported on 2 May\n\nSender,Receiver,Amount ($)\n1,2,3",
+        "To account,From account,Amount\n2,1,3",
+        "To account,From account,Dollars\n2,1,3",
+        "coins,from_id,to_id\n3,1,2",
+    ] {
+        assert_eq!(written(text), ["Alice Bob 3"], "{text}");
+    }
+}
+
+#[test]
+fn a_wrong_first_line_is_not_taken_for_a_header() {
+    for first in ["Alice Bob ten", "A B", "A", "X Y ten", "Alcie Bob ten", "Ann Ben 5", "1 2 x"] {
+        let error = parse(&format!("{first}\nA B 1")).expect_err(first);
+        assert!(matches!(error, HistoryError::Line { number: 1, .. }), "{first}: {error}");
+    }
+    assert!(parse("rubbish").is_err());
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+proptest::proptest! {
+    #[test]
+    fn spelling_and_punctuation_make_no_difference(
+        rows in proptest::collection::vec((0..8_u8, 1..8_u8, 1..=u64::MAX, 0..4), 1..12),
+        header in "(|from,to,amount\n|\"Sender\";\"Receiver\";\"Coins\"\n|# a list\n\n)",
+        before in "[ (\\[{\"']{0,2}",
+        between in "[\"']?[ \t,;]{1,3}[\"']?",
+        after in "[ )\\]}\"',;]{0,2}(\n|\r\n|\n\n)",
+    ) {
+        let mut text = header;
+        let mut expected = Vec::new();
+        for (payer, offset, amount, spelling) in rows {
+            let (from, to) = (account(payer + 1), account((payer + offset) % 8 + 1));
+            let spell = |account: AccountId| match spelling {
+                0 => account.to_string(),
+                1 => account.name().to_uppercase(),
+                2 => account.name()[..1].to_lowercase(),
+                _ => account.number().to_string(),
+            };
+            text += &format!("{before}{}{between}{}{between}{amount}{after}", spell(from), spell(to));
+            expected.push(format!("{from} {to} {amount}"));
+        }
+        proptest::prop_assert!(is_list(&text));
+        proptest::prop_assert_eq!(written(&text), expected);
+    }
+
+    #[test]
+    fn a_line_below_a_payment_is_read_or_reported(line in "[a-c0-9é]{1,2}([ ,;(]+[a-c0-9é.-]{1,2}){0,3}") {
+        match parse(&format!("A B 1\n{line}")) {
+            Ok(payments) => proptest::prop_assert_eq!(payments.len(), 2),
+            Err(error) => proptest::prop_assert!(error.to_string().starts_with("line 2,")),
+        }
     }
 }
