@@ -6,14 +6,17 @@
 //! 3 60 hostile` runs 3 hours at 60 requests a second, with chaos.
 
 #[cfg(not(target_arch = "wasm32"))]
+mod memory;
+
+#[cfg(not(target_arch = "wasm32"))]
 #[allow(clippy::disallowed_types, reason = "it measures real time")]
 mod native {
+    use super::memory;
     use raftbank::base::{Span, Time};
     use raftbank::scenario::parse_action;
     use raftbank::sim::history::History;
     use raftbank::sim::metrics::Metrics;
     use raftbank::sim::{Config, Disks, Simulation};
-    use std::fs;
     use std::hint::black_box;
     use std::time::Instant;
 
@@ -33,7 +36,7 @@ mod native {
         for hour in 1..=hours {
             history.run_until(Time::ZERO + Span::secs(3600 * hour));
             let events = history.tip().trace().last_id().0;
-            let (took, held) = (began.elapsed().as_secs_f64(), resident_mb());
+            let (took, held) = (began.elapsed().as_secs_f64(), memory::megabytes("VmRSS"));
             let speed = events as f64 / took / 1e6;
             println!(
                 "after {hour:2} h: {:6.1} million events in {took:6.1} s ({speed:.2} million/s), \
@@ -60,14 +63,6 @@ mod native {
             black_box(&metrics);
         }
         began.elapsed().as_secs_f64() / f64::from(ROUNDS) / trace.iter().len() as f64
-    }
-
-    /// Returns the resident memory in MB, where the system reports it.
-    fn resident_mb() -> String {
-        let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
-        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
-        let kb = line.and_then(|line| line.trim().trim_end_matches(" kB").parse::<u64>().ok());
-        kb.map_or("?".to_owned(), |kb| (kb / 1024).to_string())
     }
 }
 

@@ -9,6 +9,8 @@
 //! | `raftbank-why` | [`why`] explains the present state |
 
 mod legacy;
+#[doc(hidden)]
+pub mod payment_file;
 pub mod scenario;
 
 pub use raftbank_bank::{audit, bank, base, chain, channel, client, disk, server, sign};
