@@ -126,8 +126,8 @@ pub enum Command {
     /// Cancels the loading of a run.
     Abandon,
     Display(Display),
-    /// Opens the text of a run, a bank, a scenario or a link, or checks a receipt (a payment's
-    /// signed proof).
+    /// Opens the text of a run, a bank, a scenario, a list of payments or a link, or checks a
+    /// receipt (a payment's signed proof).
     Import(String),
     /// Closes the result of a receipt check.
     CloseReceipt,
@@ -146,7 +146,7 @@ pub enum Command {
     /// Tries to save a bank that lives in memory.
     KeepAgain,
     Banks(BanksCommand),
-    /// Asks for the file of a downloaded bank.
+    /// The same as `ChooseFile`, and kept for earlier callers.
     ChooseBankFile,
     /// Reloads the page, which opens the saved bank.
     Reload,

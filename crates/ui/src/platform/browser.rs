@@ -47,7 +47,9 @@ pub(crate) fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
 
 /// Opens a file picker for runs and scenarios, and reads the chosen file.
 pub(crate) fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
-    pick(("accept", ".json,.txt,.raftbank,.link,.url"), move |files| read_file(&files[0], done));
+    pick(("accept", ".json,.txt,.csv,.tsv,.raftbank,.link,.url"), move |files| {
+        read_file(&files[0], done)
+    });
 }
 
 /// Opens a file picker for one or more files of any type.

@@ -65,7 +65,7 @@ pub(crate) fn panel(list: &BankList, context: &Context, send: &Callback<Command>
                 if shows_own {
                     <button class="button" onclick={press(send, Command::Reset { seed: *seed })}>{ "Start again" }</button>
                 }
-                <button class="button" onclick={press(send, Command::ChooseBankFile)}>{ "Open a file" }</button>
+                <button class="button" onclick={press(send, Command::ChooseFile)}>{ "Open a file" }</button>
             </div>
             if let Some(problem) = &list.problem {
                 <p class="notice">{ problem }</p>

@@ -114,8 +114,8 @@ fn common(world: &World) -> Vec<Entry> {
     let reset = Command::Reset { seed: world.seed() };
     let about = "a new bank with the same seed";
     all.push(entry(Group::Do, Icon::Restart, "Start again", about, reset));
-    let about = "or drop it on the page";
-    all.push(entry(Group::Do, Icon::Run, "Open a run from a file", about, Command::ChooseFile));
+    let about = "a run, a bank or a list of payments";
+    all.push(entry(Group::Do, Icon::Run, "Open a file", about, Command::ChooseFile));
     let about = "try random runs with your settings";
     let search = SearchCommand::Start;
     let search = entry(Group::Do, Icon::Find, "Find a failure", about, Command::Search(search));

@@ -34,7 +34,6 @@ pub(crate) enum Sequel {
 #[derive(Debug)]
 pub(crate) enum BrowserRequest {
     ChooseFile,
-    ChooseBankFile,
     Import(String),
     Download(Download),
     EditShare(ShareEdit),
@@ -186,8 +185,9 @@ impl Controller {
 
             // These need a browser.
             Command::Search(SearchCommand::Start) => return ForBrowser(Request::StartSearch),
-            Command::ChooseFile => return ForBrowser(Request::ChooseFile),
-            Command::ChooseBankFile => return ForBrowser(Request::ChooseBankFile),
+            Command::ChooseFile | Command::ChooseBankFile => {
+                return ForBrowser(Request::ChooseFile);
+            }
             Command::Import(text) => return ForBrowser(Request::Import(text)),
             Command::Download(download) => return ForBrowser(Request::Download(download)),
             Command::EditShare(edit) => return ForBrowser(Request::EditShare(edit)),

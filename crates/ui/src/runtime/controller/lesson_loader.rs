@@ -6,6 +6,7 @@
 //! failed or cancelled load changes nothing.
 
 use super::Controller;
+use super::payment_file::PaymentLoad;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
@@ -19,9 +20,9 @@ use raftbank_sim::sim::history::{History, HistoryReplay};
 use std::rc::Rc;
 
 /// The step limit for playing a scenario off screen: a few seconds of work.
-const STEPS_MAX: u64 = 2_000_000;
+pub(super) const STEPS_MAX: u64 = 2_000_000;
 
-const STEPS_PER_CLOCK_CHECK: u64 = 128;
+pub(super) const STEPS_PER_CLOCK_CHECK: u64 = 128;
 
 /// The time for which a load may block before the user notices.
 pub(super) const BLOCKING_MS: f64 = 50.0;
@@ -54,12 +55,21 @@ impl Start {
     }
 }
 
-/// The current phase of loading a lesson.
+/// The current phase of loading a lesson, or a file of payments.
 pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
-    Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
+    Preparing {
+        preparation: Box<Preparation>,
+        text: Rc<str>,
+        source: Source,
+        start: Start,
+    },
     /// Grading a solution of the scenario's challenge.
-    Grading { grading: Box<Regrading>, player: Box<LessonPlayer>, submission: Submission },
+    Grading {
+        grading: Box<Regrading>,
+        player: Box<LessonPlayer>,
+        submission: Submission,
+    },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Replaying {
         replay: Box<HistoryReplay>,
@@ -67,6 +77,7 @@ pub(super) enum Loading {
         to: Moment,
         shown_from_ms: f64,
     },
+    Payments(PaymentLoad),
 }
 
 impl Controller {
@@ -171,6 +182,7 @@ impl Controller {
                     Err(error) => self.report_scenario_error(&text, &error),
                 }
             }
+            Loading::Payments(load) => self.continue_payments(load),
             Loading::Grading { mut grading, player, submission } => {
                 match grading.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(None) => {
@@ -250,6 +262,7 @@ impl Controller {
             Some(Loading::Preparing { preparation, .. }) => {
                 ("Loading the scenario", preparation.progress())
             }
+            Some(Loading::Payments(load)) => ("Playing the payments", load.progress()),
             Some(Loading::Grading { grading, .. }) => ("Grading the solution", grading.progress()),
             Some(Loading::Replaying { shown_from_ms, .. })
                 if self.platform.clock_ms() < *shown_from_ms =>

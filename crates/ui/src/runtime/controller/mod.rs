@@ -37,6 +37,7 @@ mod lesson;
 mod lesson_loader;
 mod navigation;
 mod page;
+mod payment_file;
 mod platform;
 mod playback;
 mod press;

@@ -38,10 +38,7 @@ impl Driver {
                 let runtime = runtime.clone();
                 browser::choose_file(move |bytes| runtime.open_file(&bytes));
             }
-            BrowserRequest::ChooseBankFile => {
-                let runtime = runtime.clone();
-                browser::choose_file(move |bytes| runtime.open_bank_file(&bytes));
-            }
+
             BrowserRequest::Import(text) => self.import(&text, runtime),
             BrowserRequest::Download(download) => self.download(&download, runtime),
             BrowserRequest::EditShare(edit) => self.edit_share(edit, runtime),

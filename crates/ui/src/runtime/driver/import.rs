@@ -1,6 +1,6 @@
 //! Imports files and links: detects what each holds, and opens it. A file may be a run, a lesson, a
-//! bank, a receipt, or a server's chain or disk. A link may also name an example of Compare or an
-//! exercise of the Log lab.
+//! bank, a list of payments, a receipt, or a server's chain or disk. A link may also name an example
+//! of Compare or an exercise of the Log lab.
 //!
 //! *Compare* shows one run under Raft and under Bitcoin's longest-chain rule, which
 //! `raftbank_nakamoto` simulates.
@@ -15,6 +15,7 @@ use crate::runtime::controller::Start;
 use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{LoadTicket, OpenMode};
 use raftbank_bank::base::quote;
+use raftbank_engine::payment_file::is_payment_file;
 use raftbank_engine::scenario::{HandIn, Submission, SubmissionError};
 use raftbank_input::{self as input, Kind, Link, LinkOptions};
 use raftbank_nakamoto::{Example, Settings};
@@ -24,8 +25,9 @@ use std::error::Error;
 use wasm_bindgen_futures::spawn_local;
 
 /// The error for a file in none of Raftbank's formats, or for a link of an unknown kind.
-const FOREIGN_FILE: &str = "It is not a bank, a run, a lesson or a receipt. If it is the log of your own \
-    Raft, choose “Log viewer” in Learn and drop it there.";
+const FOREIGN_FILE: &str = "It is not a bank, a run, a lesson, a receipt or a list of payments \
+    like “Alice Bob 10”. If it is the log of your own Raft, choose “Log viewer” in Learn and drop \
+    it there.";
 
 /// The error for students' links, which the tools' module reads.
 const HOMEWORK_FILE: &str =
@@ -41,13 +43,6 @@ impl Runtime {
             }
             Err(error) => report_open_error(self, sentence(&error.to_string())),
         }
-    }
-
-    /// Opens a file that the user has chosen in *Your banks*.
-    pub(crate) fn open_bank_file(&self, bytes: &[u8]) {
-        // A file that is not text is no bank either, which the session reports.
-        let text = input::decode(bytes).unwrap_or_default();
-        self.send(Command::Banks(BanksCommand::Import(text)));
     }
 
     /// Returns whether a load may still show its result.
@@ -137,6 +132,7 @@ impl Driver {
                 self.controller.uncover_banners();
                 self.controller.report_not_opened(HOMEWORK_FILE.to_owned());
             }
+            _ if is_payment_file(text) => self.controller.open_payments(text),
             Kind::Scenario => self.controller.begin_scenario(text, 0),
             // `open_run` reports its own errors, so the callback for its result has nothing to do.
             Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),

@@ -10,6 +10,7 @@ use crate::platform::work::WorkStore;
 use crate::runtime::controller::{BrowserRequest, Controller, Platform, Sequel, Start};
 use crate::runtime::session::tests::browser::Site;
 use raftbank_bank::base::{Span, Time};
+use raftbank_engine::payment_file::is_payment_file;
 use raftbank_engine::scenario::{library, parse_action};
 use raftbank_sim::sim::{Action, Simulation};
 use std::cell::{Cell, RefCell};
@@ -65,9 +66,13 @@ impl Controller {
                 self.begin_search(search, Some(Box::new(())));
                 self.refresh();
             }
-            // The tests import only receipts.
+            // The tests import only payments and receipts.
             Sequel::ForBrowser(BrowserRequest::Import(text)) => {
-                self.check_receipt(&text);
+                if is_payment_file(&text) {
+                    self.open_payments(&text)
+                } else {
+                    self.check_receipt(&text)
+                }
                 self.refresh();
             }
             Sequel::ForBrowser(command) => panic!("{command:?} needs a browser"),
