@@ -2,6 +2,7 @@
 
 use super::{about, help, menu};
 use crate::features::attacks::component as attacks;
+use crate::features::balances;
 use crate::features::banks::component as banks;
 use crate::features::branches::component as branches;
 use crate::features::compare::component::CompareSidebar;
@@ -77,7 +78,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
             </>
         },
         // A challenge keeps its goal and its score above the selection.
-        Sidebar::Inspector { inspector, has_tracker } => html! {
+        Sidebar::Inspector { inspector, has_tracker, balances } => html! {
             <>
                 if let Some(challenge) = narration.challenge().filter(|challenge| challenge.means == Means::Diagram) {
                     <p class="aim"><b>{ "Your goal: " }</b>{ &challenge.headline }</p>
@@ -86,6 +87,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
                 { score(page) }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} shows_trace={page.state.is_explaining} {send}>
                     if *has_tracker { { tracker(page, send) } }
+                    if let Some(own) = balances { { balances::component::on_server(own) } }
                 </InspectorView>
             </>
         },

@@ -1,6 +1,7 @@
 //! The parts of the page, each with its view models and its components.
 
 pub(crate) mod attacks;
+pub(crate) mod balances;
 pub(crate) mod banks;
 pub(crate) mod branches;
 pub(crate) mod chain_strip;

@@ -46,3 +46,35 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     page.wait_until("the card is closed", async || !form.exists().await).await;
     page.assert_no_violations().await;
 }
+
+/// A course's demonstration: a file's payments are mined, and a server that is cut off shows the old
+/// balances until the network heals.
+pub async fn a_file_plays_and_a_server_falls_behind(page: &Page) {
+    page.drop_file("0 1 30\n2 9 12").await;
+    page.sidebar().shows("Line 2").await;
+    page.drop_file("0 1 30\n2 1 12").await;
+    page.client_card("Bob, 142").appears().await;
+    page.sidebar().shows("count from 0").await;
+    page.region("Blockchain").named("Block 3").appears().await;
+
+    page.set_real_time_speed().await;
+    page.server("S3").click().await;
+    page.find("menuitem", "Cut off").click().await;
+    page.action("Pay Bob 10").click().await;
+    page.client_card("Bob, 152").appears().await;
+    page.server("S3").click().await;
+    let balances = page.group("Balances on S3");
+    for text in ["as of block 3; the bank is at 4", "142", "bank: 152"] {
+        balances.shows(text).await;
+    }
+    page.find("menuitem", "Inspect").click().await;
+    page.region("Inspector").group("Balances on S3").shows("bank: 152").await;
+    let copies = page.open_card("Bob").await.list("Bob’s balance on each server");
+    copies.shows("142").await;
+
+    page.action("Heal").click().await;
+    page.server("S3").click().await;
+    balances.shows("as of block 4").await;
+    assert!(!balances.text().await.contains("142"), "S3 has kept the old balance");
+    page.assert_no_violations().await;
+}

@@ -108,6 +108,7 @@ pub const TESTS: &[Test] = tests![
     first_minute::a_speed_is_remembered_and_links_keep_theirs,
     input::a_payment_is_made_from_the_diagram [Mission, Firefox, WebKit],
     clients::cards_answer_and_statements_survive_a_reload,
+    clients::a_file_plays_and_a_server_falls_behind,
     input::the_page_works_by_keyboard [Mission, Firefox, WebKit],
     input::the_top_bar_can_be_skipped,
     input::fast_typing_loses_no_key [Firefox, WebKit],

@@ -1,5 +1,6 @@
 //! Reads one client's balance and recent activity from the committed chain and its own requests.
 
+use crate::model::queries::divergence::BankLedger;
 use crate::model::queries::repair::is_ruined;
 use crate::model::queries::{divergence, refusals};
 use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
@@ -24,6 +25,8 @@ pub(crate) struct Account<'a> {
     /// until the client's next payment.
     pub was: Option<u64>,
     pub(super) simulation: &'a Simulation,
+    /// The index of the last committed block.
+    top: Index,
     /// The server whose chain is read instead of the original one, once they have diverged.
     diverged: Option<&'a Server>,
     /// The client's pending and recently answered requests, by sequence number.
@@ -101,14 +104,17 @@ impl<'a> Account<'a> {
     pub(crate) fn of(simulation: &'a Simulation, id: ClientId) -> Self {
         let committed = simulation.checkers().committed();
         let original = |index| committed.balance_at(id.account(), index);
-        let reported = |server: &Server| server.committed_ledger().balance(id.account());
+        let bank = BankLedger::of(simulation);
         let diverged = divergence::diverged(simulation);
         let account = Self {
             id,
-            balance: diverged
-                .map_or_else(|| original(committed.height()), reported)
+            balance: bank
+                .balances
+                .get(&id.account())
+                .copied()
                 .filter(|_| !is_ruined(simulation.world())),
             was: None,
+            top: bank.index,
             simulation,
             diverged,
             requests: simulation.world().client(id).map(Client::requests).unwrap_or_default(),
@@ -126,8 +132,7 @@ impl<'a> Account<'a> {
 
     /// Returns the index of the block that the balance is from, or `None` for the opening balance.
     pub(crate) fn as_of(&self) -> Option<Index> {
-        let committed = self.simulation.checkers().committed();
-        let top = self.diverged.map_or(committed.height(), Server::applied);
+        let top = self.top;
         // The balance is known to be the opening one only if all blocks were searched, and none has
         // a payment that concerns the client.
         let is_whole = || top == Index::ZERO || self.blocks().any(|block| block.height().0 == 1);
@@ -139,12 +144,11 @@ impl<'a> Account<'a> {
     /// Returns the committed blocks that are still known, newest first.
     pub(super) fn blocks(&self) -> impl Iterator<Item = &'a Block> + use<'a> {
         let (committed, diverged) = (self.simulation.checkers().committed(), self.diverged);
-        let top = diverged.map_or(committed.height(), Server::applied);
         let block = move |index| match diverged {
             Some(server) => server.block_at(Index(index)),
             None => committed.block(Index(index)),
         };
-        (0..=top.0).rev().take(BLOCKS_MAX).map_while(block)
+        (0..=self.top.0).rev().take(BLOCKS_MAX).map_while(block)
     }
 
     /// Returns the client's payments and those that it received, newest first.

@@ -28,9 +28,13 @@ const FAR: f64 = 56.0;
 const GAP: f64 = 6.0;
 const EDGE: f64 = 8.0;
 
-/// The open card's largest and smallest height.
+/// The open card's largest height, and its smallest without the servers' balances.
 const OPEN_MAX: f64 = 480.0;
 const OPEN_MIN: f64 = 230.0;
+
+/// The height of a row of servers' balances on the open card, and the number that it holds.
+const BALANCES_ROW: f64 = 34.0;
+const BALANCES_PER_ROW: usize = 5;
 
 /// The layout of the client cards.
 #[derive(Clone, Debug, PartialEq)]
@@ -160,7 +164,7 @@ fn beside(input: &LayoutInput, paying: Option<usize>, pane: Rect) -> Cards {
     let left = x + column + 10.0;
     let room_to_open = Rect::new(x, EDGE, column.max(WIDE), pane.height - 2.0 * EDGE);
     let places = match paying {
-        Some(paying) => open_column(input.clients, paying, room_to_open),
+        Some(paying) => open_column(input, paying, room_to_open),
         None => grid.places(x, EDGE),
     };
     Cards {
@@ -173,10 +177,12 @@ fn beside(input: &LayoutInput, paying: Option<usize>, pane: Rect) -> Cards {
 
 /// Lays out a column in which one card is open. The others shrink to lines below it, or are hidden
 /// until it closes.
-fn open_column(count: usize, paying: usize, column: Rect) -> Vec<Option<Rect>> {
+fn open_column(input: &LayoutInput, paying: usize, column: Rect) -> Vec<Option<Rect>> {
+    let count = input.clients;
     let others = Grid::across(count - 1, column.width, SLIM - 8.0, LINE);
     let left = column.height - others.height() - GAP;
-    let has_room = left >= OPEN_MIN;
+    let balance_rows = input.servers.div_ceil(BALANCES_PER_ROW);
+    let has_room = left >= OPEN_MIN + balance_rows as f64 * BALANCES_ROW;
     let open = Rect { height: if has_room { left } else { column.height }.min(OPEN_MAX), ..column };
     let mut places =
         if has_room { others.places(column.x, open.bottom() + GAP) } else { vec![None; count - 1] };

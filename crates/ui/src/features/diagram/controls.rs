@@ -5,6 +5,7 @@ use super::geometry::{Point, Rect, distance};
 use super::islands::outline;
 use super::menu::ServerMenu;
 use super::{ClientMark, ClusterDiagram, LinkButton};
+use crate::features::balances::ClientBalances;
 use crate::features::clients::{Account, Statement};
 use crate::model::queries::actions::{Remedy, is_cut, remedy};
 use crate::model::queries::pending_balance;
@@ -27,6 +28,8 @@ pub struct Controls {
     pub form: Option<PayForm>,
     /// The statement of the client whose form is open.
     pub statement: Option<Rc<Statement>>,
+    /// That client's balance on each server.
+    pub(crate) balances: Option<ClientBalances>,
     /// A free corner for the hint to press a server, while all are together and may be moved.
     pub drag_hint: Option<Rect>,
     pub(crate) menu: Option<ServerMenu>,
@@ -66,12 +69,16 @@ impl Controls {
             let place = server.button?;
             Some((remedy(world, server.id)?, place))
         });
+        let servers = diagram.servers.iter().map(|server| server.id);
         let account = form.as_ref().map(|form| Account::of(simulation, form.client.id));
         Self {
             cards: cards.map(Rc::new).collect(),
             remedies: remedies.collect(),
             link_buttons: diagram.link_buttons.clone(),
             statement: account.and_then(|account| account.statement()).map(Rc::new),
+            balances: form
+                .as_ref()
+                .map(|form| ClientBalances::of(simulation, form.client.id.account(), servers)),
             form,
             drag_hint: drag_hint(diagram).filter(|_| !diagram.page.forbids_drag),
             menu: None,

@@ -1,7 +1,8 @@
-//! The menu that opens beside a pressed server: crash or restart it, move it to another group of a
-//! partition, or inspect it.
+//! The menu that opens beside a pressed server. Below the server's balances, it offers to crash or
+//! restart it, to move it to another group of a partition, or to inspect it.
 
 use super::geometry::{Point, Rect};
+use crate::features::balances::ServerBalances;
 use crate::model::command::Command;
 use crate::model::selection::Selection;
 use crate::model::server_actions::{ServerAction, Verb};
@@ -17,6 +18,7 @@ const WINDOW_GAP: f64 = 4.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ServerMenu {
     pub server: ServerId,
+    pub balances: Option<ServerBalances>,
     pub entries: Vec<MenuEntry>,
 }
 
@@ -41,7 +43,11 @@ pub(crate) enum Section {
 
 impl ServerMenu {
     /// Builds the menu from those of a server's actions that have a section in it.
-    pub(crate) fn of(server: ServerId, mut actions: Vec<ServerAction>) -> Self {
+    pub(crate) fn of(
+        server: ServerId,
+        balances: Option<ServerBalances>,
+        mut actions: Vec<ServerAction>,
+    ) -> Self {
         actions.sort_by_key(|action| !action.is_remedy);
         let entry = |action: ServerAction| {
             let (section, label) = match action.verb {
@@ -67,7 +73,8 @@ impl ServerMenu {
             is_enabled: true,
             verb: None,
         };
-        Self { server, entries: actions.into_iter().filter_map(entry).chain([inspect]).collect() }
+        let entries = actions.into_iter().filter_map(entry).chain([inspect]).collect();
+        Self { server, balances, entries }
     }
 
     /// Whether the menu offers more than the inspector.
@@ -75,14 +82,18 @@ impl ServerMenu {
         self.entries.iter().any(|entry| entry.section != Section::Inspect)
     }
 
-    /// Returns this menu with the commands of the `current` one. Every label keeps its place, so
-    /// that nothing else slips under the pointer.
+    /// Returns this menu with the balances and the commands of the `current` one. Every label keeps
+    /// its place, so that nothing else slips under the pointer.
     pub(crate) fn updated(&self, current: &Self) -> Self {
         let update = |entry: &MenuEntry| {
             let same = current.entries.iter().find(|other| other.verb == entry.verb);
             same.cloned().unwrap_or_else(|| MenuEntry { is_enabled: false, ..entry.clone() })
         };
-        Self { server: self.server, entries: self.entries.iter().map(update).collect() }
+        let balances = self
+            .balances
+            .as_ref()
+            .map(|opened| current.balances.clone().unwrap_or_else(|| opened.blanked()));
+        Self { server: self.server, balances, entries: self.entries.iter().map(update).collect() }
     }
 }
 

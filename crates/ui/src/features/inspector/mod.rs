@@ -250,6 +250,11 @@ impl Inspector {
         Subject::parse(self.kind)
     }
 
+    /// Returns the server that is inspected, if the subject is one.
+    pub(crate) fn server(&self) -> Option<ServerId> {
+        self.disk.as_ref().map(|(server, _)| *server)
+    }
+
     /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
     pub(crate) fn needs_sidebar(&self) -> bool {
         self.subject() == Some(Subject::Message)

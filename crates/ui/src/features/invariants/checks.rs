@@ -31,6 +31,7 @@ pub(crate) fn all(simulation: &Simulation, record: &Record, page: &Page) -> Chec
     headline(world, record, page)?;
     super::attacks::check(simulation, record, &page.attacks)?;
     cards(simulation, record, page)?;
+    super::balances::check(simulation, record, &page.balances)?;
     super::broken::check(simulation, page)?;
     tracker(world, record, page)?;
     disks(world, record, page)?;

@@ -5,6 +5,7 @@
 //! watch.
 
 mod attacks;
+mod balances;
 mod broken;
 mod checks;
 mod lessons;
@@ -15,6 +16,7 @@ mod record;
 mod subjects;
 
 use crate::features::attacks::Score;
+use crate::features::balances::{Balance, ServerBalances};
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Line;
 use crate::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext};
@@ -38,6 +40,7 @@ struct Page {
     headline: Headline,
     tracker: Tracker,
     attacks: Score,
+    balances: Vec<ServerBalances>,
     diagram: ClusterDiagram,
     motion: Motion,
     strip: Strip,
@@ -59,6 +62,12 @@ impl Page {
             headline: Headline::of(bank.shown().world()),
             tracker: (*Follower::default().updated(bank)).clone(),
             attacks: attacks::score(bank),
+            balances: bank
+                .shown()
+                .world()
+                .nodes()
+                .filter_map(|(id, _)| ServerBalances::of(bank.shown(), id))
+                .collect(),
             motion: Motion::of(bank.shown(), &diagram),
             diagram,
             strip: Strip::of(bank, &state, Display::Page).expect("there is room"),
@@ -143,7 +152,14 @@ fn pictures_and_sentences_agree_with_the_trace() {
 /// Planting each one shows that the checks can fail.
 type Fault = (&'static str, fn(&mut Page));
 
-const FAULTS: [Fault; 7] = [
+const FAULTS: [Fault; 8] = [
+    ("balances", |page| {
+        for (_, balance) in page.balances.iter_mut().flat_map(|server| &mut server.rows) {
+            if let Balance::Differs { bank, .. } = *balance {
+                *balance = Balance::Same(bank);
+            }
+        }
+    }),
     ("card", |page| {
         for line in page.diagram.clients.iter_mut().flat_map(|client| &mut client.lines) {
             if let Line::Pending(1, operation) = *line {

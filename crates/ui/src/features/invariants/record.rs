@@ -20,6 +20,8 @@ pub(crate) struct Record {
     /// The indexes at which each request was applied. Only a missing rule gives one several.
     pub commits: Set<(RequestId, Index)>,
     pub applied_indexes: Set<u64>,
+    /// The index of the last block in each server's ledger.
+    pub last_applied: Map<ServerId, Index>,
     /// The highest commit index of any server. It may not have applied that block yet.
     pub commit_index: Index,
     /// The blocks that each request was mined into.
@@ -87,7 +89,9 @@ impl Record {
     }
 
     fn note(&mut self, server: ServerId, fact: &Fact, at: Time) {
-        if let Fact::Recovered { blocks, .. } = fact {
+        if let Fact::Recovered { snapshot, blocks, .. } = fact {
+            self.last_applied
+                .insert(server, snapshot.as_ref().map_or(Index::ZERO, |base| base.height()));
             blocks.iter().for_each(|block| self.note_copy(server, block));
         }
         match fact {
@@ -106,7 +110,11 @@ impl Record {
                 );
             }
             Fact::Appended(block) => self.note_copy(server, block),
+            Fact::SnapshotInstalled { checkpoint, .. } => {
+                self.last_applied.insert(server, checkpoint.height());
+            }
             Fact::Applied { block, .. } => {
+                self.last_applied.insert(server, block.height());
                 self.committed.extend(block.body().transactions.iter().map(|payment| payment.id));
                 self.commits.extend(
                     block.body().transactions.iter().map(|payment| (payment.id, block.height())),

@@ -7,7 +7,7 @@
 
 use super::{is_paid_in, running};
 use raftbank_bank::bank::{Outcome, Transaction};
-use raftbank_bank::base::{Index, Membership, ServerId, Term};
+use raftbank_bank::base::{AccountId, Index, Map, Membership, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -19,6 +19,28 @@ pub(crate) struct StrandedPayment {
     pub payment: Transaction,
     pub server: ServerId,
     pub index: Index,
+}
+
+/// The end of the bank's committed chain.
+pub(crate) struct BankLedger {
+    pub index: Index,
+    pub balances: Map<AccountId, u64>,
+}
+
+impl BankLedger {
+    pub(crate) fn of(simulation: &Simulation) -> Self {
+        let committed = simulation.checkers().committed();
+        match diverged(simulation) {
+            Some(server) => Self {
+                index: server.applied(),
+                balances: server.committed_ledger().balances().clone(),
+            },
+            None => Self {
+                index: committed.height(),
+                balances: committed.balances().iter().copied().collect(),
+            },
+        }
+    }
 }
 
 /// Returns the server with the newest committed chain. A leader's own chain wins within its term,

@@ -1,6 +1,7 @@
 //! Lists a server's actions as the page allows them, and opens and closes its menu.
 
 use super::Controller;
+use crate::features::balances::ServerBalances;
 use crate::features::diagram::menu::ServerMenu;
 use crate::features::palette::Search;
 use crate::model::command::{Command, ServerMenuCommand};
@@ -13,7 +14,7 @@ impl Controller {
     pub(crate) fn server_menu(&self, server: ServerId) -> ServerMenu {
         let actions =
             if self.session.is_stale() { Vec::new() } else { self.server_actions(server) };
-        ServerMenu::of(server, actions)
+        ServerMenu::of(server, ServerBalances::of(self.simulation(), server), actions)
     }
 
     pub(super) fn server_actions(&self, server: ServerId) -> Vec<ServerAction> {

@@ -2,6 +2,7 @@
 
 use super::{Controller, PageModel};
 use crate::features::attacks::{Ending, Extent};
+use crate::features::balances::ServerBalances;
 use crate::features::banks::BankList;
 use crate::features::branches::Comparison;
 use crate::features::compare::CompareView;
@@ -25,6 +26,7 @@ pub(crate) enum Sidebar {
     Inspector {
         inspector: Rc<Inspector>,
         has_tracker: bool,
+        balances: Option<ServerBalances>,
     },
     /// A message that is selected in a lesson or an alarm. Its fields do not fit into a card.
     Message(Rc<Inspector>),
@@ -84,8 +86,12 @@ impl Controller {
         match page.details.inspector.clone() {
             Some(inspector) if !narration.outranks_inspector() => {
                 let is_request = matches!(state.look.selection, Some(Selection::Request(_)));
+                let balances = inspector
+                    .server()
+                    .and_then(|server| ServerBalances::of(self.simulation(), server));
                 return Sidebar::Inspector {
                     inspector,
+                    balances,
                     has_tracker: is_request && state.why.is_none(),
                 };
             }

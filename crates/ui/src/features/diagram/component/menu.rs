@@ -1,6 +1,7 @@
 //! The Yew component of a server's menu: its place in the window, its focus and its keys.
 
 use super::DIAGRAM_ID;
+use crate::features::balances;
 use crate::features::diagram::geometry::{Point, Rect};
 use crate::features::diagram::menu::{MenuEntry, ServerMenu, corner};
 use crate::model::command::{Command, ServerMenuCommand};
@@ -13,6 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 const MENU: &str = ".server-menu";
+const BALANCES_ID: &str = "menu-balances";
 const CLOSE: Command = Command::ServerMenu(ServerMenuCommand::Close);
 
 #[derive(Properties, PartialEq)]
@@ -36,7 +38,7 @@ pub(super) fn Menu(props: &Props) -> Html {
 
     // The menu's size is known only once it is rendered.
     let place = use_state_eq(|| None::<Point>);
-    use_effect_with(entries.len(), {
+    use_effect_with((entries.len(), props.menu.balances.is_some()), {
         let place = place.setter();
         move |_| place.set(measure(server))
     });
@@ -47,8 +49,9 @@ pub(super) fn Menu(props: &Props) -> Html {
     });
     html! {
         <div class="server-menu" role="menu" aria-label={format!("Actions for {server}")} tabindex="-1"
-            ~style={place.map_or_else(|| "opacity:0".to_owned(), position)} {onkeydown}>
-            { for buttons }
+            aria-describedby={BALANCES_ID} ~style={place.map_or_else(|| "opacity:0".to_owned(), position)} {onkeydown}>
+            <div id={BALANCES_ID}>{ for props.menu.balances.iter().map(balances::component::on_server) }</div>
+            <div>{ for buttons }</div>
         </div>
     }
 }
@@ -74,9 +77,12 @@ fn button(entry: &MenuEntry, starts_section: bool, props: &Props) -> Html {
 
 /// Moves the focus through the entries, or closes the menu and returns the focus to its server.
 fn handle_key(event: &KeyboardEvent, server: ServerId, send: &Callback<Command>) {
-    let Some(menu) = browser::closest(event, MENU) else { return };
+    let Some(entries) = browser::closest(event, MENU).and_then(|menu| menu.last_element_child())
+    else {
+        return;
+    };
     let entry = browser::closest(event, "[role=menuitem]");
-    let (first, last) = (menu.first_element_child(), menu.last_element_child());
+    let (first, last) = (entries.first_element_child(), entries.last_element_child());
     let next = match event.key().as_str() {
         "ArrowDown" => entry.as_ref().and_then(Element::next_element_sibling).or(first),
         "ArrowUp" => entry.as_ref().and_then(Element::previous_element_sibling).or(last),

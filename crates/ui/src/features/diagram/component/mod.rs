@@ -161,7 +161,7 @@ pub fn DiagramPane(props: &Props) -> Html {
                 onpointerup={release(DiagramCommand::Drop)} onpointercancel={release(DiagramCommand::Keep)} {onclick} {onkeydown} />
             <section class="wallets" aria-label="Clients">
                 if let Some(form) = &controls.form {
-                    <PayCard key={form.client.id.number()} form={form.clone()} statement={controls.statement.clone()} {send} />
+                    <PayCard key={form.client.id.number()} form={form.clone()} balances={controls.balances.clone()} statement={controls.statement.clone()} {send} />
                 }
                 <>{ for controls.cards.iter().map(|card| html! { <ClientCard key={card.0.id.number()} {card} {send} /> }) }</>
             </section>

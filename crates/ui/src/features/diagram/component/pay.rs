@@ -1,7 +1,8 @@
-//! A client's open card: the payment form, the latest answer and the statement. The form has a
-//! payee, an amount and, where it matters, the server to send the request to.
+//! A client's open card: the balance on each server, the payment form, the latest answer and the
+//! statement. The form has a payee, an amount and, where it matters, the server to ask.
 
 use super::position;
+use crate::features::balances::{self, ClientBalances};
 use crate::features::clients::component::{StatementTable, line};
 use crate::features::clients::{Line, Statement};
 use crate::features::diagram::controls::PayForm;
@@ -23,6 +24,8 @@ const DEFAULT_AMOUNT: &str = "10";
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub form: PayForm,
+    #[prop_or_default]
+    pub balances: Option<ClientBalances>,
     pub statement: Option<Rc<Statement>>,
     pub send: Callback<Command>,
 }
@@ -136,6 +139,7 @@ pub(crate) fn PayCard(props: &Props) -> Html {
                 <b>{ mark.balance.map_or("–".to_owned(), |balance| balance.to_string()) }</b>
                 { close_button(close.reform(|_| ())) }
             </header>
+            if let Some(copies) = &props.balances { { balances::component::of_client(copies) } }
             <form class={classes!("pay", (others.len() > 2).then_some("many"))} aria-label={format!("{client} pays")} novalidate=true {onsubmit}>
                 if let Some(to) = to_now {
                     { choices("Pay whom", &names, to, &choose) }

@@ -20,7 +20,7 @@ pub struct Props {
     /// Whether the trace behind an answer is shown from the start.
     #[prop_or_default]
     pub shows_trace: bool,
-    /// The tracker, which lists a request's steps, if the inspector is about a request.
+    /// A request's tracker, or a server's balances.
     #[prop_or_default]
     pub children: Html,
     pub send: Callback<Command>,

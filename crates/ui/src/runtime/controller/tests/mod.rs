@@ -5,6 +5,7 @@ mod browser;
 mod catalogue;
 mod challenges;
 mod compare;
+mod demonstration;
 mod homework;
 mod interruption;
 mod lessons;

@@ -105,6 +105,8 @@ fn server(id: ServerId, node: &Node) -> String {
         (!node.tricks().is_empty()).then(|| format!("told to lie: {:?}", node.tricks())),
         server.mining().map(|mining| format!("mining block {}", mining.height())),
         Some(format!("members {}", raft.membership())),
+        Some(format!("has applied block {}", server.applied())),
+        Some(format!("ledger [{}]", joined(server.committed_ledger().balances().values()))),
     ];
     format!(
         "{id}: {:?}, term {}, commit {}, log ends [{}], {}",

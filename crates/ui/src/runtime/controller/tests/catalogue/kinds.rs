@@ -6,7 +6,7 @@ use raftbank_bank::base::Map;
 use std::path::Path;
 
 /// The modules below `features` that word the headline, the tracker, the cards, the captions, the
-/// attacks, the alarms and the offers.
+/// servers' balances, the attacks, the alarms and the offers.
 const MODULES: &[&str] = &[
     "attacks/attack.rs",
     "attacks/definition.rs",
@@ -18,6 +18,7 @@ const MODULES: &[&str] = &[
     "attacks/watch.rs",
     "attacks/reload.rs",
     "attacks/score.rs",
+    "balances/mod.rs",
     "clients/line.rs",
     "diagram/bank.rs",
     "diagram/roles.rs",

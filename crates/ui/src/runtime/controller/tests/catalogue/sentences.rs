@@ -2,6 +2,7 @@
 
 use super::super::tab::Tab;
 use crate::features::attacks::Row;
+use crate::features::balances::{Balance, ClientBalances, ServerBalances};
 use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::client_card::CardText;
 use crate::features::narrator::Narration;
@@ -9,6 +10,7 @@ use crate::features::sidebar::Suggestion;
 use crate::model::queries::rules;
 use crate::model::selection::{Pane, ViewState};
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
+use raftbank_bank::base::AccountId;
 
 pub(super) fn of(tab: &Tab) -> Vec<String> {
     let page = tab.controller.page();
@@ -46,6 +48,7 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
             .map(|actions| format!("buttons: {}", actions.slots.each_ref().map(offer).join(" | "))),
     );
     picture(&tab.controller, &mut lines);
+    balances(&tab.controller, &mut lines);
     let fork = page.details.strip.as_ref().and_then(|strip| strip.fork.as_ref());
     lines.extend(fork.map(|fork| format!("note beside a block off the chain: {}", fork.note)));
     lines.iter().map(|line| line.replace('\u{a0}', " ")).collect()
@@ -123,6 +126,24 @@ fn picture(controller: &Controller, lines: &mut Vec<String>) {
             wordings.join(" / ")
         ));
     }
+}
+
+/// Adds the balances that a press on each server, or on the first card, would show.
+fn balances(controller: &Controller, lines: &mut Vec<String>) {
+    let simulation = controller.simulation();
+    let servers = || simulation.world().nodes().map(|(id, _)| id);
+    for own in servers().filter_map(|id| ServerBalances::of(simulation, id)) {
+        lines.push(format!("menu: {}, {}: {}", own.title(), own.note(), amounts(&own.rows)));
+    }
+    let copies = ClientBalances::of(simulation, AccountId::new(1).unwrap(), servers());
+    lines.push(format!("open card: {}: {}", copies.title(), amounts(&copies.rows)));
+}
+
+fn amounts(rows: &[(impl std::fmt::Display, Balance)]) -> String {
+    let rows = rows.iter().map(|(name, balance)| {
+        format!("{name} {}", with_note(&balance.text(), &balance.difference().unwrap_or_default()))
+    });
+    rows.collect::<Vec<_>>().join(", ")
 }
 
 fn attack(row: &Row) -> String {

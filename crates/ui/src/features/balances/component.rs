@@ -1,0 +1,39 @@
+//! Renders the balances on one server, and one client's balance on every server.
+
+use super::{Balance, ClientBalances, ServerBalances, Standing};
+use yew::prelude::*;
+
+/// Renders a server's balances. They are not a `table`, because a menu may not contain one.
+pub(crate) fn on_server(balances: &ServerBalances) -> Html {
+    let differs = matches!(balances.standing, Standing::Differs { .. });
+    html! {
+        <div class="server-balances" role="group" aria-label={balances.title()}>
+            <b>{ balances.title() }</b>
+            <small class={differs.then_some("is-different")}>{ balances.note() }</small>
+            <>{ for balances.rows.iter().map(|(account, balance)| html! {
+                <div>
+                    <span>{ account.name() }</span>{ " " }{ amount(*balance) }{ " " }
+                    <small>{ balance.difference() }</small>
+                </div>
+            }) }</>
+        </div>
+    }
+}
+
+pub(crate) fn of_client(balances: &ClientBalances) -> Html {
+    html! {
+        <ul class="client-balances" aria-label={balances.title()}>
+            { for balances.rows.iter().map(|(server, balance)| html! {
+                <li title={balance.difference()}>
+                    <span>{ server.to_string() }</span>{ " " }
+                    if *balance == Balance::Absent { <span>{ "down" }</span> } else { { amount(*balance) } }
+                </li>
+            }) }
+        </ul>
+    }
+}
+
+fn amount(balance: Balance) -> Html {
+    let differs = matches!(balance, Balance::Differs { .. });
+    html! { <b class={differs.then_some("is-different")}>{ balance.text() }</b> }
+}
