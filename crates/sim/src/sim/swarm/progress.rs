@@ -2,11 +2,11 @@
 //!
 //! A stall may need several more faults to show, and healing often hides it. So these checks look
 //! for its causes ([`Breach`]). Unlike the checkers of safety, they read the servers' state as well
-//! as the trace.
+//! as the trace. What they remember of a server outlasts its restarts and a page reload.
 
 use super::super::{ActionKind, World};
 use crate::trace::{Event, EventKind};
-use raftbank_bank::base::{Index, Map, ServerId, Set, Time};
+use raftbank_bank::base::{Change, Index, Map, ServerId, Set, Time};
 use raftbank_bank::server::{Fact, Limits, Server};
 use raftbank_raft::Role;
 
@@ -18,7 +18,8 @@ const STOP_TIMEOUTS: u64 = 4;
 /// of the commit record. A fast clock counts each of them twice.
 const STOP_SYNCS: u64 = 6;
 
-/// The number of blocks by which a snapshot may be late.
+/// The number of blocks beyond a further interval by which a snapshot may be late, in revisions
+/// whose servers can lack the certificate of their commit index.
 const LATE_BLOCKS_MAX: u64 = 32;
 
 /// A violation of an invariant of progress.
@@ -53,8 +54,14 @@ pub(super) struct Watched {
     pub disruption: Disruption,
     /// The disruption since which its commit index is unproved, if it is.
     pub unproved_since: Option<Disruption>,
-    /// Its commit index when its next snapshot became due.
-    commit_when_due: Option<Index>,
+    due_snapshot: Option<DueSnapshot>,
+}
+
+/// A server's indexes at the moment when its next snapshot became due.
+#[derive(Clone, Copy, Debug)]
+struct DueSnapshot {
+    base: Index,
+    commit: Index,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -141,11 +148,7 @@ impl ProgressChecks {
             Fact::SnapshotTaken(_) => Disruption::Compaction,
             _ => return,
         };
-        let watched = self.servers.entry(id).or_default();
-        watched.disruption = disruption;
-        if disruption != Disruption::Truncation {
-            watched.commit_when_due = None;
-        }
+        self.servers.entry(id).or_default().disruption = disruption;
     }
 
     fn report_refusal(&mut self, id: ServerId, leader: ServerId, why: &str) {
@@ -190,13 +193,20 @@ impl ProgressChecks {
     /// because a signing server that catches up has no certificate for the blocks below it.
     fn check_log_length(&mut self, server: &Server) {
         let Limits { compact_after, keep_behind, .. } = server.setup().limits;
-        let applied_blocks = server.applied().0 - server.base().0;
+        let base = server.base();
+        let commit = server.raft().commit();
+        let due = &mut self.servers.entry(server.id()).or_default().due_snapshot;
+
+        // A snapshot stays due until it is taken, or the disk has lost the commits that made it due.
+        due.take_if(|due| due.base != base || commit.0 - base.0 < compact_after);
+        let applied_blocks = server.applied().0 - base.0;
         if applied_blocks < compact_after {
             return;
         }
-        let watched = self.servers.entry(server.id()).or_default();
-        let due = *watched.commit_when_due.get_or_insert(server.raft().commit());
-        if server.applied().0 > due.0 + compact_after + keep_behind + LATE_BLOCKS_MAX {
+        let due = due.get_or_insert(DueSnapshot { base, commit });
+        let is_punctual = server.setup().rules.has(Change::SingleBlockCertificates);
+        let late_blocks = if is_punctual { 0 } else { compact_after + LATE_BLOCKS_MAX };
+        if server.applied().0 > due.commit.0 + keep_behind + late_blocks {
             self.report(Breach::UnboundedLog, || {
                 format!(
                     "{} has applied {applied_blocks} blocks without a snapshot, and should take \
