@@ -105,7 +105,11 @@ impl fmt::Display for Verdict {
             Self::Committed { height } => write!(f, "committed at height {height}"),
             Self::Refused { height, refusal } => write!(f, "refused at height {height}: {refusal}"),
             Self::Balance { committed, pending, height } => {
-                write!(f, "balance {committed} at height {height}, {pending} pending")
+                write!(f, "balance {committed} at height {height}")?;
+                if pending != committed {
+                    write!(f, " ({pending} with uncommitted blocks)")?;
+                }
+                Ok(())
             }
             Self::Invalid { reason } => write!(f, "refused: {reason}"),
             Self::Stale { .. } => f.write_str("the outcome is unknown; check the statement"),
