@@ -1,8 +1,9 @@
 //! The parts of `scenario` that serve earlier releases: deprecated aliases for renamed types
 //! and functions, and the former titles and first lines (*claims*) of lessons, by which old links
-//! and files still find their lesson. [`comparison`] fits comparisons into the released enum.
+//! and files still find their lesson. The submodules fit newer syntax into the released enums.
 
 mod comparison;
+mod server_balance;
 
 use crate::scenario::{Attempt, Condition, Past, Player, Preparation, ScenarioError, Statement};
 use crate::scenario::{Playback, Scenario};

@@ -1,9 +1,9 @@
 //! The stored form of a comparison.
 //!
 //! [`Condition`] is released and cannot gain a variant. A comparison is therefore an `All` that
-//! begins with an empty `Any`, which the parser builds for nothing else and which could never hold.
+//! begins with an empty `Any`, which no written `or` gives and which could never hold.
 
-use crate::scenario::shape::{Comparison, Operator, Operator::*};
+use crate::scenario::shape::{Comparison, Operator, Operator::*, ServerBalance};
 use crate::scenario::{Condition, Fate, ServerState};
 
 /// The operators, each stored as its position here. The order is released.
@@ -34,6 +34,7 @@ impl<'a> Comparison<'a> {
                 _,
                 ServerState::Commits(index) | ServerState::Has(index) | ServerState::Log(index),
             ) => index.0,
+            Condition::All(ref parts) => ServerBalance::decode(parts)?.amount,
             _ => return None,
         };
         marker.is_empty().then_some(Self { subject, operator, bound })

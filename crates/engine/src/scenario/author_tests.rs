@@ -144,6 +144,7 @@ fn every_number_can_be_compared() {
         ("S2 has", 2),
         ("S2 log", 2),
         ("Alice", 90),
+        ("S2 Bob", 110),
         ("total", 300),
         ("Alice #2 balance", 90),
     ] {
@@ -165,6 +166,7 @@ fn every_number_can_be_compared() {
         }
     }
     assert!(!holds("S3 term < 9") && !holds("S3 term != 9"), "S3 is down");
+    assert!(!holds("S3 Alice 90") && !holds("S3 Alice != 9"), "S3 is down");
 }
 
 #[test]
@@ -223,7 +225,7 @@ proptest! {
 
     #[test]
     fn a_line_gives_an_error_within_it_or_a_condition_that_round_trips(
-        line in "(expect|crash|é) (S1|Alice|total|not|é|\\()( ?(term|log|#1 balance|S2|and|,|é))? ?[<>=!]{0,3} ?[0-9]{0,21}( or quiet)?",
+        line in "(expect|crash|é) (S1|Alice|total|not|é|\\()( ?(term|log|Bob|leader|#1 balance|S2|and|,|é))? ?[<>=!]{0,3} ?[0-9]{0,21}( or quiet)?",
     ) {
         match statement::statements(1, &line).as_deref() {
             Ok([Statement::Expect(condition)]) => {

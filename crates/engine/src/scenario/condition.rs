@@ -5,7 +5,7 @@
 //! the parser reads back. Conditions are evaluated in [`evaluate`](super::evaluate).
 
 use super::ScenarioError;
-use super::shape::{OPERATOR_STARTS, Operator, Shape};
+use super::shape::{OPERATOR_STARTS, Operator, ServerBalance, Shape};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{AccountId, ClientId, Index, Membership, ServerId, Term};
 use raftbank_sim::action::cursor::Cursor;
@@ -16,8 +16,9 @@ use std::fmt;
 
 /// A predicate on a world and its [`Past`](super::Past).
 ///
-/// A comparison, such as `S1 term > 2`, has no variant of its own. It is an `All` whose parts mean
-/// nothing by themselves, so evaluate and print an `All` as a whole.
+/// A comparison, such as `S1 term > 2`, and a balance on one server, such as `S3 Alice 100`, have
+/// no variants of their own. Each is an `All` whose parts mean nothing by themselves, so evaluate
+/// and print an `All` as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// `not …`: negation.
@@ -116,8 +117,8 @@ const A_CONDITION: &str = "a condition: 'S1 leads', 'a leader', 'no leader', 'Al
                            'all answered', 'all agree', 'quiet', 'members S1-S2', 'broken \
                            \"Election Safety\"', 'total 20', 'Alice 6' or the like";
 const A_SERVER_STATE: &str = "a server's state: up, down, leads, campaigns, follows S2, term 2, \
-                          voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or \
-                          convicted";
+                          voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining, \
+                          convicted or a balance such as Alice 6";
 const AN_AMOUNT: &str = "an amount in plain digits";
 const AN_INDEX: &str = "an index";
 const A_CLIENT_FACT: &str = "a balance, 'answered', 'retries', or a request such as #1";
@@ -255,7 +256,13 @@ fn about_server(id: ServerId, cursor: &mut Cursor<'_>) -> Result<Condition, Scen
         "dropped" => ServerState::Dropped(one_block(cursor)?),
         "mining" => ServerState::Mining,
         "convicted" => ServerState::Convicted,
-        _ => return Err(start.unexpected(A_SERVER_STATE)),
+        word => {
+            // An account's number is not accepted here, since `S1 2 3` could mean anything.
+            let account = word.parse().ok().filter(|_| word.starts_with(char::is_alphabetic));
+            let account = account.ok_or_else(|| start.unexpected(A_SERVER_STATE))?;
+            let balance = |amount| ServerBalance { server: id, account, amount }.encode();
+            return compared(cursor, AN_AMOUNT, &balance);
+        }
     };
     Ok(Condition::Server(id, state))
 }
@@ -305,6 +312,9 @@ impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.shape() {
             Shape::Compare(comparison) => comparison.fmt(f),
+            Shape::ServerBalance(ServerBalance { server, account, amount }) => {
+                write!(f, "{server} {account} {amount}")
+            }
             Shape::Not(condition) => write!(f, "not {condition}"),
             Shape::All(conditions) => join(f, conditions, " and "),
             Shape::Any(conditions) => join(f, conditions, " or "),

@@ -5,7 +5,7 @@
 
 use super::Past;
 use super::condition::{Condition, Fate, ServerState};
-use super::shape::Shape;
+use super::shape::{ServerBalance, Shape};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{ClientId, ServerId};
 use raftbank_bank::client::{RequestState, Status};
@@ -32,7 +32,11 @@ impl Condition {
                 let raft = server.raft();
                 raft.membership() == membership && raft.membership_index() <= raft.commit()
             }),
-            Shape::Total(amount) | Shape::Balance(_, amount) => self.measure(world) == Some(amount),
+            Shape::Total(amount)
+            | Shape::Balance(_, amount)
+            | Shape::ServerBalance(ServerBalance { amount, .. }) => {
+                self.measure(world) == Some(amount)
+            }
             Shape::Answered(client) => {
                 world.client(client).is_some_and(|client| client.unanswered() == 0)
             }
@@ -50,10 +54,13 @@ impl Condition {
     /// Returns the number in the world that the condition is about, if there is one.
     fn measure(&self, world: &World) -> Option<u64> {
         let ledger = || most_advanced(world).map(Server::committed_ledger);
-        match *self {
-            Self::Total(_) => Some(ledger()?.balances().values().sum()),
-            Self::Balance(account, _) => ledger()?.balance(account),
-            Self::Request(id, _) => {
+        match self.shape() {
+            Shape::Total(_) => Some(ledger()?.balances().values().sum()),
+            Shape::Balance(account, _) => ledger()?.balance(account),
+            Shape::ServerBalance(ServerBalance { server, account, .. }) => {
+                world.server(server)?.committed_ledger().balance(account)
+            }
+            Shape::Request(id, _) => {
                 let requests = requests(world, id.client);
                 match requests.iter().find(|request| request.request.id == id)?.status {
                     Status::Done { verdict: Verdict::Balance { committed, .. }, .. } => {
@@ -62,7 +69,7 @@ impl Condition {
                     _ => None,
                 }
             }
-            Self::Server(id, state) => {
+            Shape::Server(id, state) => {
                 let raft = world.server(id)?.raft();
                 match state {
                     ServerState::Term(_) => Some(raft.term().0),
@@ -90,6 +97,7 @@ impl Condition {
                 }
                 all.concat()
             }
+            Shape::ServerBalance(balance) => format!("; {}", balance.actual(world)),
             Shape::Members(_) => match most_advanced(world) {
                 Some(server) => format!("; the members are {}", server.raft().membership()),
                 None => "; no server is up".to_owned(),
@@ -131,6 +139,9 @@ impl Condition {
                 no_server(id).or(no_server(other))
             }
             Shape::Server(id, _) => no_server(id),
+            Shape::ServerBalance(ServerBalance { server, account, amount }) => {
+                no_server(server).or_else(|| Self::Balance(account, amount).unknown_name(world))
+            }
             Shape::Answered(id) | Shape::Retries(id) => no_client(id),
             Shape::Request(id, _) => no_client(id.client),
             Shape::Balance(account, _) => {
@@ -145,6 +156,22 @@ impl Condition {
             | Shape::Members(_)
             | Shape::Broken(_)
             | Shape::Total(_) => None,
+        }
+    }
+}
+
+impl ServerBalance {
+    /// Describes the balance that the server has now.
+    pub(super) fn actual(self, world: &World) -> String {
+        let Self { server: id, account, .. } = self;
+        let Some(server) = world.server(id) else {
+            return format!("{id} is down, so it has no balances");
+        };
+        match server.committed_ledger().balance(account) {
+            Some(amount) => {
+                format!("{account} has {amount} on {id}, after block {}", server.applied())
+            }
+            None => format!("{account} has no account"),
         }
     }
 }

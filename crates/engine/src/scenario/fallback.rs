@@ -14,6 +14,9 @@ use raftbank_sim::sim::Simulation;
 /// The revision of release 0.5.0, which introduced `intended`.
 const FIRST_WITH_INTENDED: Revision = Revision(5);
 
+/// The first revision whose release can read `S3 Alice 100`.
+const FIRST_WITH_SERVER_BALANCES: Revision = Revision(7);
+
 impl Scenario {
     /// Returns the same scenario on the previous engine revision, if it may have been written for
     /// that one: it names no revision, and uses only statements that existed then. `failure` is its
@@ -87,6 +90,7 @@ fn first_revision(statement: &Statement) -> Revision {
         Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
             Revision::UNSTATED
         }
+        _ if condition_of(statement).is_some_and(has_server_balance) => FIRST_WITH_SERVER_BALANCES,
         _ => Revision::OLDEST,
     }
 }
@@ -99,6 +103,16 @@ fn condition_of(statement: &Statement) -> Option<&Condition> {
         Statement::Goal(goal) => Some(&goal.reach),
         Statement::Seek(seek) => Some(&seek.condition),
         _ => None,
+    }
+}
+
+fn has_server_balance(condition: &Condition) -> bool {
+    match condition.shape() {
+        Shape::ServerBalance(_) => true,
+        Shape::Compare(comparison) => has_server_balance(comparison.subject),
+        Shape::Not(negated) => has_server_balance(negated),
+        Shape::All(parts) | Shape::Any(parts) => parts.iter().any(has_server_balance),
+        _ => false,
     }
 }
 

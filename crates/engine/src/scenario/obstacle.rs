@@ -37,6 +37,7 @@ impl Condition {
                 Shape::Balance(account, balance) => format!("{account} still has {balance}."),
                 _ => format!("'{negated}' still holds."),
             },
+            Shape::ServerBalance(balance) => format!("{}.", balance.actual(world)),
             Shape::NoLeader => leaders(world, ""),
             Shape::Server(server, ServerState::Leads | ServerState::Dropped(_))
                 if world.server(server).is_none() =>

@@ -8,7 +8,7 @@
 
 use super::condition::{Condition, Fate, ServerState};
 use super::error::PlayError;
-use super::shape::Shape;
+use super::shape::{ServerBalance, Shape};
 use super::view::{Show, View};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
@@ -74,9 +74,12 @@ impl OtherSide {
         };
         let only_raft = || PlayError::OnlyRaft(condition.clone());
         Ok(match condition.shape() {
-            Shape::Compare(comparison) => {
-                let actual = self.measure(comparison.subject).ok_or_else(only_raft)?;
-                comparison.accepts(Some(actual))
+            Shape::Compare(comparison) => comparison.accepts(match comparison.subject.shape() {
+                Shape::ServerBalance(balance) => self.balance_on_server(balance),
+                _ => Some(self.measure(comparison.subject).ok_or_else(only_raft)?),
+            }),
+            Shape::ServerBalance(balance) => {
+                self.balance_on_server(balance) == Some(balance.amount)
             }
             Shape::Not(condition) => !self.holds(condition)?,
             Shape::All(conditions) => count_true(conditions)? == conditions.len(),
@@ -116,6 +119,13 @@ impl OtherSide {
             }
             _ => None,
         }
+    }
+
+    /// Returns a balance after the server's confirmed blocks, or `None` while the server is down.
+    fn balance_on_server(&self, balance: ServerBalance) -> Option<u64> {
+        let (record, now) = self.moment();
+        let (_, state) = record.servers(now).find(|(server, _)| *server == balance.server)?;
+        state.balances.get(&balance.account).copied().filter(|_| state.power != Power::Down)
     }
 
     /// Returns `None` for a state that only Raft has.

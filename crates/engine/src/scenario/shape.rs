@@ -1,4 +1,4 @@
-//! The view of a [`Condition`] that has a variant for comparisons, such as `S4 term > 1`. Code that
+//! The view of a [`Condition`] that has variants for `S4 term > 1` and `S3 Alice 100`. Code that
 //! walks a condition matches on its [`Shape`].
 
 use super::condition::{Condition, Fate, ServerState};
@@ -8,9 +8,10 @@ use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::check::Property;
 use std::fmt;
 
-/// A decoded condition. All variants but the first are those of [`Condition`].
+/// A decoded condition. All variants but the first two are those of [`Condition`].
 pub(crate) enum Shape<'a> {
     Compare(Comparison<'a>),
+    ServerBalance(ServerBalance),
     Not(&'a Condition),
     All(&'a [Condition]),
     Any(&'a [Condition]),
@@ -37,6 +38,15 @@ pub(crate) struct Comparison<'a> {
     pub bound: u64,
 }
 
+/// `S3 Alice 100`: a balance after the blocks that one server has applied. A server that is down
+/// has none.
+#[derive(Clone, Copy)]
+pub(crate) struct ServerBalance {
+    pub server: ServerId,
+    pub account: AccountId,
+    pub amount: u64,
+}
+
 /// A comparison's operator. Equality has two spellings, so that a condition prints as written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Operator {
@@ -57,9 +67,10 @@ impl Condition {
     pub(super) fn shape(&self) -> Shape<'_> {
         match *self {
             Self::Not(ref negated) => Shape::Not(negated),
-            Self::All(ref parts) => {
-                Comparison::decode(parts).map_or(Shape::All(parts), Shape::Compare)
-            }
+            Self::All(ref parts) => Comparison::decode(parts)
+                .map(Shape::Compare)
+                .or_else(|| ServerBalance::decode(parts).map(Shape::ServerBalance))
+                .unwrap_or(Shape::All(parts)),
             Self::Any(ref parts) => Shape::Any(parts),
             Self::Leader => Shape::Leader,
             Self::NoLeader => Shape::NoLeader,

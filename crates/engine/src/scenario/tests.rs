@@ -55,7 +55,7 @@ fn syntax_errors_give_line_and_column() {
         ),
         (
             "expect S1 wins",
-            "line 2, column 11: expected a server's state: up, down, leads, campaigns, follows S2, term 2, voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or convicted, found 'wins'",
+            "line 2, column 11: expected a server's state: up, down, leads, campaigns, follows S2, term 2, voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining, convicted or a balance such as Alice 6, found 'wins'",
         ),
         ("expect S1 has many", "line 2, column 15: expected an index, found 'many'"),
         (
@@ -158,6 +158,8 @@ fn conditions_round_trip_through_their_text() {
         "S1 dropped 2",
         "S1 leads and not S2 up or a leader",
         "S1 mining",
+        "S3 Alice 100",
+        "S3 up and Alice 100 or not S1 Bob >= 4 and S2 Carol 0",
         "S1 term > 1 and not Alice <= 10 or total != 20",
         "Bob #5 balance >= 6 and S2 commits = 3 and S2 has < 10 and S2 log == 0",
     ] {
