@@ -3,6 +3,7 @@
 //! and files still find their lesson. The submodules fit newer syntax into the released enums.
 
 mod comparison;
+mod leader_line;
 mod server_balance;
 
 use crate::scenario::{Attempt, Condition, Past, Player, Preparation, ScenarioError, Statement};

@@ -21,6 +21,12 @@ pub(super) enum PlayError {
     UnknownName(String),
     #[error("there is no server {0} in this cluster")]
     UnknownServer(ServerId),
+    #[error(
+        "there is no leader{actual}. Write 'run until a leader' before this line, or name a server"
+    )]
+    NoLeader { actual: String },
+    #[error("the leader is {leader}: {refusal}")]
+    RefusedForLeader { leader: ServerId, refusal: String },
     #[error("{server} stores nothing under '{key}'")]
     MissingKey { server: ServerId, key: String },
     #[error("'{part}' is not in the value that {server} stores there: {value}")]

@@ -5,6 +5,7 @@
 //! old scenarios do not name theirs. The result on an older revision is used only if the scenario
 //! passes there. Otherwise the failure on the current revision is reported.
 
+use super::leader_line::LeaderLine;
 use super::shape::Shape;
 use super::{Condition, Scenario, ScenarioError, ServerState, Statement};
 use raftbank_bank::base::{Change, Revision, Rules};
@@ -16,6 +17,9 @@ const FIRST_WITH_INTENDED: Revision = Revision(5);
 
 /// The first revision whose release can read `S3 Alice 100`.
 const FIRST_WITH_SERVER_BALANCES: Revision = Revision(7);
+
+/// The first revision whose release can read `crash leader`.
+const FIRST_WITH_LEADER: Revision = Revision(7);
 
 impl Scenario {
     /// Returns the same scenario on the previous engine revision, if it may have been written for
@@ -90,6 +94,7 @@ fn first_revision(statement: &Statement) -> Revision {
         Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
             Revision::UNSTATED
         }
+        _ if LeaderLine::decode(statement).is_some() => FIRST_WITH_LEADER,
         _ if condition_of(statement).is_some_and(has_server_balance) => FIRST_WITH_SERVER_BALANCES,
         _ => Revision::OLDEST,
     }

@@ -28,6 +28,7 @@
 //! **A lesson's link holds its name or its text, not its run**, because a run has no questions. A
 //! solution's link holds only the reader's actions, and is graded again when it is opened.
 
+mod action_line;
 mod advice;
 mod annotations;
 #[cfg(test)]
@@ -45,6 +46,7 @@ mod hand_in;
 mod homework;
 mod identity;
 mod intention;
+pub(crate) mod leader_line;
 mod lesson_builder;
 mod lesson_statement;
 #[cfg(test)]

@@ -11,6 +11,7 @@ use super::condition::Condition;
 use super::error::PlayError;
 use super::evaluate::{balances, most_advanced};
 use super::intention::Inquiry;
+use super::leader_line::LeaderLine;
 use super::lesson_builder::{LessonBuilder, State};
 use super::opening::Opening;
 use super::pending::PendingStep;
@@ -188,6 +189,9 @@ impl Player {
     /// Starts one statement, and leaves pending whatever takes time.
     fn start(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
         assert!(self.pending.is_none(), "the previous statement has finished");
+        if let Some(action) = LeaderLine::decode(statement) {
+            return self.act_on_leader(line, action).map_err(at(line));
+        }
         let now = self.simulation.world().now();
 
         // The lesson hears of waits and actions first, because they decide where its step ends.
@@ -331,6 +335,18 @@ impl Player {
     pub(super) fn act(&mut self, action: Action) -> Result<(), PlayError> {
         self.simulation.act(action).map_err(refused)?;
         self.observe_events()
+    }
+
+    /// Executes a line that names `leader`. The leader is looked up once, before its first action.
+    fn act_on_leader(&mut self, line: usize, action: LeaderLine) -> Result<(), PlayError> {
+        let world = self.simulation.world();
+        let Some(leader) = world.view().leader().map(|leader| leader.id) else {
+            return Err(PlayError::NoLeader { actual: Condition::Leader.instead(world) });
+        };
+        let refused =
+            |error: ScenarioError| PlayError::RefusedForLeader { leader, refusal: error.message };
+        let statements = action.resolve(line, leader).map_err(refused)?;
+        statements.iter().try_for_each(|statement| self.start(line, statement)).map_err(refused)
     }
 
     /// Executes `change`: replaces the first `from` in a stored value, by an edit of the disk.

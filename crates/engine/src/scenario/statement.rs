@@ -5,16 +5,16 @@
 //! `runner` executes them.
 
 use super::ScenarioError;
+use super::action_line::actions;
 use super::advice::advise;
 use super::condition::{Condition, condition, whole_number};
 use super::goal::{Forbidden, Goal};
+use super::leader_line::LeaderLine;
 use super::lesson_statement::lesson_statement;
 use super::opening::{Opening, opening};
 use super::seek::Seek;
 use raftbank_bank::base::{Endpoint, ServerId, Span};
 use raftbank_sim::action::cursor::Cursor;
-use raftbank_sim::action::parse::{self, AN_ACTION};
-use raftbank_sim::action::parse_action;
 use raftbank_sim::action::values::{A_SPAN, span};
 use raftbank_sim::sim::Action;
 use raftbank_why::Question;
@@ -24,27 +24,6 @@ pub const PATIENCE: Span = Span::secs(60);
 
 /// The longest time that one statement may run.
 pub const LONGEST_RUN: Span = Span::secs(3600);
-
-/// The first words of all statements that are not actions, for error messages.
-const STATEMENTS: &str = "'title', 'cluster', 'seek', 'step', 'spotlight', 'caption', 'show', \
-                          'predict', 'answer', 'because', 'later', 'know', 'goal', 'forbid', \
-                          'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', \
-                          'change'";
-
-/// The actions on one server that a line may apply to several. `isolate` is not among them, because
-/// it would be unclear whether those servers still reach each other.
-const ON_EACH_SERVER: [&str; 10] = [
-    "crash",
-    "restart",
-    "stop",
-    "pause",
-    "resume",
-    "nudge",
-    "snapshot",
-    "repair",
-    "cancel repair",
-    "fill disk",
-];
 
 /// One parsed line of a scenario. An action on several servers gives one statement for each.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,6 +66,9 @@ pub enum Statement {
     Act(Action),
     /// `change S1 block/2 'from' to 'into'`: replaces a part of a value on the disk of a server
     /// that is down.
+    ///
+    /// An action that names `leader` is stored here too, with a server that no bank has. Only a
+    /// [`Player`](super::Player) can execute it.
     Change {
         /// The server whose disk is edited.
         server: ServerId,
@@ -111,81 +93,29 @@ pub enum Statement {
 
 /// Parses a line that is neither blank nor a comment.
 pub(super) fn statements(line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
-    take_line(Cursor::new(line, text)).map_err(|error| advise(text, error))
+    take_line(line, text).map_err(|error| advise(text, error))
 }
 
-fn take_line(mut cursor: Cursor<'_>) -> Result<Vec<Statement>, ScenarioError> {
-    for verb in ON_EACH_SERVER {
-        let mut rest = cursor.clone();
-        if verb.split(' ').all(|word| rest.take(word)) {
-            let act = |server| parse_action(&format!("{verb} {server}")).map(Statement::Act);
-            return servers(&mut rest)?.into_iter().map(act).collect();
-        }
-    }
-    let statement = take(&mut cursor)?;
+fn take_line(line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
+    let cursor = &mut Cursor::new(line, text);
+    let statement = if cursor.take("cluster") {
+        Statement::Cluster(Box::new(opening(cursor)?))
+    } else if let Some(statement) = lesson_statement(cursor)? {
+        statement
+    } else if cursor.take("run") {
+        run(cursor)?
+    } else if cursor.take("expect") {
+        Statement::Expect(condition(cursor)?)
+    } else if cursor.take("check") {
+        Statement::Check
+    } else if cursor.take("why") {
+        why(cursor)?
+    } else {
+        return actions(line, text)
+            .or_else(|error| Ok(vec![LeaderLine::parse(text, error)?.encode()]));
+    };
     cursor.end()?;
     Ok(vec![statement])
-}
-
-/// Parses the rest of the line as servers: `S1 S2 S3`, `S1,S2` or `S1, S2 and S3`.
-fn servers(cursor: &mut Cursor<'_>) -> Result<Vec<ServerId>, ScenarioError> {
-    let mut servers = Vec::new();
-    loop {
-        let at = cursor.at();
-        let name = cursor.peek().and_then(|word| word.text.split(',').next()).unwrap_or_default();
-        let server =
-            ServerId::of_bank(name).map_err(|_| cursor.unexpected("a server, S1 to S9"))?;
-        if servers.contains(&server) {
-            return Err(cursor.error(at, format!("{server} is named twice")));
-        }
-        servers.push(server);
-        cursor.take_prefix(name);
-        if cursor.peek().is_none() {
-            return Ok(servers);
-        }
-        cursor.take_prefix(",");
-        cursor.take("and");
-    }
-}
-
-fn take(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
-    if cursor.take("cluster") {
-        return Ok(Statement::Cluster(Box::new(opening(cursor)?)));
-    }
-    if let Some(statement) = lesson_statement(cursor)? {
-        return Ok(statement);
-    }
-    if cursor.take("change") {
-        return change(cursor);
-    }
-    if cursor.take("run") {
-        return run(cursor);
-    }
-    if cursor.take("expect") {
-        return condition(cursor).map(Statement::Expect);
-    }
-    if cursor.take("check") {
-        return Ok(Statement::Check);
-    }
-    if cursor.take("why") {
-        return why(cursor);
-    }
-    let start = cursor.clone();
-    parse::action(cursor).map(Statement::Act).map_err(|error| {
-        // The first word could begin any statement, not just an action.
-        let expected = format!("{STATEMENTS} or {AN_ACTION}");
-        let first = start.unexpected(&expected);
-        if error.column == first.column { first } else { error }
-    })
-}
-
-fn change(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
-    let server = cursor.server()?;
-    let key = parse::key(cursor)?;
-    let from = cursor.quoted("the part to change, in quotes")?;
-    cursor.require("to")?;
-    let into = cursor.quoted("its replacement, in quotes")?;
-    Ok(Statement::Change { server, key, from, into })
 }
 
 fn why(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {

@@ -1,0 +1,68 @@
+//! Actions in which `leader` stands for a server: `crash leader`, `Alice: balance via leader`.
+//!
+//! When such a line runs, the leader's name replaces the word, and the line is parsed like any
+//! other. So the word works in every action, and a run records only ordinary actions.
+
+use super::action_line::actions;
+use super::{ScenarioError, Statement};
+use raftbank_bank::base::{MAX_SERVERS, ServerId};
+use raftbank_sim::action::cursor::Cursor;
+
+const LEADER: &str = "leader";
+
+/// The text of a line on both sides of `leader`.
+#[derive(Clone, Copy)]
+pub(crate) struct LeaderLine<'a> {
+    pub before: &'a str,
+    pub after: &'a str,
+}
+
+impl<'a> LeaderLine<'a> {
+    /// Parses a line that [`actions`] has refused. Returns that `refusal` unless `leader` caused it.
+    pub(super) fn parse(text: &'a str, refusal: ScenarioError) -> Result<Self, ScenarioError> {
+        let Some(found) = Self::find(text) else { return Err(refusal) };
+
+        // The syntax is checked with a server that the line does not name already.
+        let is_named =
+            |server: &ServerId| text.split(is_separator).any(|word| word.parse() == Ok(*server));
+        let stand_in =
+            ServerId::first(MAX_SERVERS).min_by_key(is_named).expect("there are servers");
+        let Err(mut error) = found.resolve(refusal.line, stand_in) else {
+            return Ok(Self { before: found.before.trim_start(), ..found });
+        };
+
+        // If a server gets the parser no further, something else is wrong.
+        if error.column <= found.before.chars().count() + 1 {
+            let quotes_a_word = error.message.starts_with("expected");
+            return Err(if quotes_a_word { refusal } else { error });
+        }
+        error.column += LEADER.len() - stand_in.to_string().len();
+        if Self::find(found.after).is_some() {
+            let at = found.before.len();
+            return Err(Cursor::new(error.line, text).error(at, "the leader is named twice"));
+        }
+        Err(error)
+    }
+
+    /// Returns the line's actions for the case that this server leads.
+    pub(super) fn resolve(
+        self,
+        line: usize,
+        leader: ServerId,
+    ) -> Result<Vec<Statement>, ScenarioError> {
+        actions(line, &format!("{}{leader}{}", self.before, self.after))
+    }
+
+    /// Splits a text at the first `leader` that is a whole word.
+    fn find(text: &'a str) -> Option<Self> {
+        let split = |(at, _)| Self { before: &text[..at], after: &text[at + LEADER.len()..] };
+        text.to_ascii_lowercase().match_indices(LEADER).map(split).find(|line| {
+            line.before.ends_with(is_separator)
+                && line.after.chars().next().is_none_or(is_separator)
+        })
+    }
+}
+
+fn is_separator(character: char) -> bool {
+    character.is_whitespace() || matches!(character, ',' | ';' | '|' | '-')
+}
