@@ -1,7 +1,7 @@
 //! Tests of what a first-time author writes: intended answers, lists of servers, comparisons, and
 //! the advice for forms that do not parse.
 
-use super::advice::{BY_FIRST_WORD, BY_WORD_IN_CONDITION};
+use super::advice::{ANY_STATEMENT, BY_ANY_WORD, BY_FIRST_WORD, BY_WORD_IN_CONDITION};
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -178,6 +178,23 @@ fn a_form_that_does_not_parse_gets_one_that_does() {
         ("Crash S1", "Write 'crash S1'"),
         ("kill S1", "Write 'crash S1'"),
         ("crash the leader", "naming each server"),
+        ("kill leader", "'crash leader'"),
+        ("leader crash", "'crash leader'"),
+        ("remove leader", "Write 'members S1-S2-S4'"),
+        ("balance Alice", "Write 'Alice: balance'"),
+        ("printBalance(1)", "Write 'Alice: balance'"),
+        ("check balance", "'Alice: balance'"),
+        ("moneyTransfer(1,2,10)", "Write 'Alice: transfer Bob 4'"),
+        ("A: transfer B 4", "Write 'Alice: transfer Bob 4'"),
+        ("(A, B, 4)", "Write 'Alice: transfer Bob 4'"),
+        ("0 1 23", "Write 'Alice: transfer Bob 4'"),
+        ("failLink(1,2)", "Write 'cut S1 -> S2'"),
+        ("fail_process 1", "Write 'crash S1'"),
+        ("  puase S1", "Write 'pause S1'"),
+        ("expct S1 leads", "Write 'expect S1 leads'"),
+        ("expect Alice 90 on S3", "'S3 Alice 90'"),
+        ("explode", ANY_STATEMENT),
+        ("???", ANY_STATEMENT),
         ("crash S1-S3", "'crash S1 S2'"),
         ("restart all", "'restart S1 S2'"),
         ("S1 crashes", "the action first"),
@@ -211,17 +228,40 @@ fn a_form_that_does_not_parse_gets_one_that_does() {
 
 #[test]
 fn every_example_in_the_advice_parses() {
-    for (table, before) in [(BY_FIRST_WORD, ""), (BY_WORD_IN_CONDITION, "expect ")] {
+    for (table, before) in [
+        (BY_FIRST_WORD, ""),
+        (BY_ANY_WORD, ""),
+        (&[("", ANY_STATEMENT)], ""),
+        (BY_WORD_IN_CONDITION, "expect "),
+    ] {
         let examples = table.iter().flat_map(|(_, advice)| advice.split('\'').skip(1).step_by(2));
         for example in examples {
             let line = format!("{before}{example}");
-            assert_eq!(statement::statements(1, &line).err(), None, "{line}");
+            if view::show(1, &line).unwrap().is_none() {
+                assert_eq!(statement::statements(1, &line).err(), None, "{line}");
+            }
         }
+    }
+}
+
+#[test]
+fn every_action_in_capitals_gets_its_own_example() {
+    let (_, actions) = raftbank_sim::action::parse::AN_ACTION.split_once(": ").unwrap();
+    for action in actions.split(", ").take_while(|action| !action.starts_with("or ")) {
+        let message = parsed(&action.to_uppercase()).unwrap_err().message;
+        let example = format!("'{}", action.replace("unite", "heal"));
+        assert!(message.contains(&example), "{message}");
     }
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: effort(32, 256), ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_line_that_is_no_statement_gets_a_short_example(line in "[A-Z(é|][ -9A-zé“]{0,200}") {
+        let message = statement::statements(1, &line).unwrap_err().message;
+        prop_assert!(message.contains(". Write ") && message.chars().count() < 250, "{message}");
+    }
 
     #[test]
     fn a_line_gives_an_error_within_it_or_a_condition_that_round_trips(

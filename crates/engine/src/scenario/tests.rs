@@ -90,12 +90,7 @@ fn syntax_errors_give_line_and_column() {
         assert_eq!(error_of_line(line), expected, "{line}");
     }
     let check = |line, expected: Expect| expected.assert_eq(&error_of_line(line));
-    check(
-        "explode",
-        expect![
-            "line 2, column 1: expected 'title', 'cluster', 'seek', 'step', 'spotlight', 'caption', 'show', 'predict', 'answer', 'because', 'later', 'know', 'goal', 'forbid', 'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', 'change' or an action: crash, restart, isolate, partition, heal, unite, cut, mend, network, link, tamper, pause, resume, clock, members, transfer leadership, stop, snapshot, drop, delay, duplicate, nudge, load, chaos, edit, repair, cancel repair, disk, fill disk, lie, or a client and a colon, such as 'Alice: transfer Bob 4', found 'explode'"
-        ],
-    );
+    check("explode", expect!["line 2, column 1: no statement begins with 'explode'"]);
     check(
         "cluster Mallory=3",
         expect![
