@@ -41,8 +41,12 @@ pub(super) enum PlayError {
     TooFewSteps { made: u64, expected: u64, span: Span },
     #[error("more than {expected} simulation steps happen within {span}")]
     TooManySteps { expected: u64, span: Span },
-    #[error("{leader} does not lead within {within}")]
-    NotElected { leader: ServerId, within: Span },
+    #[error("{leader} does not lead within {within}{actual}")]
+    NotElected { leader: ServerId, within: Span, actual: String },
+    #[error("{leader} leads, but not every member commits its first block within {within}{actual}")]
+    NotReady { leader: ServerId, within: Span, actual: String },
+    #[error("{0} cannot lead: it is one of the spares, which are not members yet")]
+    SpareLeader(ServerId),
     #[error("no seed from {first} to {last} makes '{condition}' hold within {within}")]
     NoSeed { first: u64, last: u64, condition: Condition, within: Span },
     #[error("it takes more steps than the page plays at once; `raftbank run` plays it")]

@@ -70,6 +70,7 @@ mod runner;
 mod script;
 mod seek;
 pub(crate) mod shape;
+mod slow_election;
 mod statement;
 mod submission;
 #[cfg(test)]

@@ -66,7 +66,7 @@ fn leaders(world: &World, only: &str) -> String {
     }
 }
 
-fn has_connected_majority(world: &World) -> bool {
+pub(super) fn has_connected_majority(world: &World) -> bool {
     let view = world.view();
     view.up().any(|server| view.reach(server.id).is_some_and(|reach| reach.is_quorum()))
 }

@@ -10,9 +10,11 @@
 
 use super::condition::Condition;
 use super::error::PlayError;
+use super::obstacle::has_connected_majority;
 use super::opening::Opening;
 use super::runner::Player;
 use super::seek::Seek;
+use super::slow_election;
 use super::statement::PATIENCE;
 use raftbank_bank::base::{Index, Rule, ServerId, Span, Time};
 use raftbank_bank::server::Server;
@@ -130,7 +132,11 @@ impl Player {
         match (self.advance_until(limit, is_met, steps)?, until) {
             (Wait::Suspended, until) => Ok(Some(PendingStep::Run { limit, until })),
             (Wait::TimedOut, Some((condition, within))) => {
-                let actual = condition.instead(self.simulation.world());
+                let world = self.simulation.world();
+                let mut actual = condition.instead(world);
+                if self.holds(&Condition::NoLeader) && has_connected_majority(world) {
+                    actual += &slow_election::explanation(world);
+                }
                 Err(PlayError::TimedOut { condition, within, actual })
             }
             // A plain `run` has no condition, and is meant to use all its time.
@@ -180,9 +186,7 @@ impl Player {
             // unless the earlier ones have already taken too long.
             let until = match limit {
                 Some(limit) => limit,
-                None if now.since(begun) >= PATIENCE => {
-                    return Err(PlayError::NotElected { leader, within: PATIENCE });
-                }
+                None if now.since(begun) >= PATIENCE => return Err(self.failed_election(leader)),
                 None => {
                     if !self.is_led_by(leader) {
                         self.act(Action::Nudge { server: leader })?;
@@ -202,6 +206,19 @@ impl Player {
                 }
                 Wait::TimedOut => limit = None,
             }
+        }
+    }
+
+    /// Explains why `leader=` has run out of time.
+    fn failed_election(&self, leader: ServerId) -> PlayError {
+        let world = self.simulation.world();
+        let actual = Condition::Leader.instead(world) + &slow_election::explanation(world);
+        if leader.number() > world.config().members() {
+            PlayError::SpareLeader(leader)
+        } else if self.is_led_by(leader) {
+            PlayError::NotReady { leader, within: PATIENCE, actual }
+        } else {
+            PlayError::NotElected { leader, within: PATIENCE, actual }
         }
     }
 
