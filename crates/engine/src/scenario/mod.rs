@@ -39,6 +39,7 @@ mod error;
 mod evaluate;
 mod export;
 mod fallback;
+mod fault_text;
 mod first_answer;
 mod former_questions;
 mod goal;

@@ -23,6 +23,7 @@ use raftbank_bank::disk::Disk;
 use raftbank_sim::check::Accountability;
 use raftbank_sim::sim::{Action, Disks, Simulation};
 use raftbank_sim::trace::EventId;
+use raftbank_text::count_irregular;
 use raftbank_why as why;
 
 /// The interpreter for one run of a scenario.
@@ -238,6 +239,7 @@ impl Player {
             Statement::Check => {
                 let verdict = self.check();
                 self.transcript.add(verdict);
+                self.note_unanswered();
                 Ok(())
             }
             other => return self.execute_lesson_statement(line, other),
@@ -439,6 +441,21 @@ impl Player {
             0 => format!("ok: {state}; {held} invariants held"),
             broken => format!("violated: {state}; {held} invariants held, {broken} BROKEN"),
         }
+    }
+
+    /// Adds a line to the transcript if any requests are unanswered.
+    #[doc(hidden)]
+    pub fn note_unanswered(&mut self) {
+        let clients = || self.simulation.world().clients();
+        let unanswered = clients().map(|client| client.unanswered()).sum();
+        if unanswered == 0 {
+            return;
+        }
+        // A request that was resent has had its time, so more waiting may not help.
+        let has_waited = clients().any(|client| self.holds(&Condition::Retries(client.id())));
+        let advice = if has_waited { "" } else { ": add 'run until all answered'" };
+        let requests = count_irregular(unanswered, "request is", "requests are");
+        self.transcript.add(format!("{requests} unanswered{advice}"));
     }
 }
 

@@ -1,9 +1,10 @@
 //! Summarizes a run as short lines of text, one for each significant event.
 //!
 //! The transcript covers requests and answers, elections, blocks that are mined, committed, dropped
-//! or refused, and crashes and restarts. It omits messages, votes and disk writes, so that it stays
-//! the same when an engine change affects only such details.
+//! or refused, crashes and restarts, and other faults such as partitions. It omits messages, votes
+//! and disk writes, so that it stays the same when an engine change affects only such details.
 
+use super::fault_text;
 use raftbank_bank::audit::{Lie, Pair};
 use raftbank_bank::bank::{Operation, Outcome, RequestId};
 use raftbank_bank::base::{Index, Map, Membership, ServerId, Set, Term, Time};
@@ -41,6 +42,8 @@ pub(super) struct Transcript {
 #[derive(Clone, Debug)]
 enum Line {
     Text(String),
+    /// A fault began or ended.
+    Fault(String),
     /// A server started one or more elections.
     Election {
         server: ServerId,
@@ -97,8 +100,11 @@ impl Transcript {
             EventKind::Tampered(Envelope { from, to, .. }) => {
                 self.add(format!("a block is tampered with in flight from {from} to {to}"));
             }
-            EventKind::Acted(_)
-            | EventKind::Sent(_)
+            EventKind::Acted(action) => {
+                let text = fault_text::describe(action.kind(), self.ends.keys().copied());
+                self.lines.extend(text.map(Line::Fault));
+            }
+            EventKind::Sent(_)
             | EventKind::Duplicated(_)
             | EventKind::Arrived(_)
             | EventKind::Dropped(..)
@@ -253,7 +259,7 @@ impl Transcript {
         self.awaiting_leader.remove(&server);
         let is_single_election = |line: &Line| match line {
             Line::Election { server: candidate, times, .. } => *candidate == server && *times == 1,
-            Line::Text(_) | Line::Retry { .. } | Line::Mined { .. } => false,
+            Line::Text(_) | Line::Fault(_) | Line::Retry { .. } | Line::Mined { .. } => false,
         };
         if self.lines.last().is_some_and(is_single_election) {
             self.lines.pop();
@@ -293,8 +299,9 @@ impl Transcript {
             return;
         }
         self.committed = applied.height();
-        // If the block's mining line has not been taken yet, that line reports the commit too.
-        for line in self.lines.iter_mut().rev() {
+        // If the block's mining line has not been taken yet, that line reports the commit too. But a
+        // block that had to wait for a heal must not appear to be committed before it.
+        for line in self.lines.iter_mut().rev().take_while(|line| !matches!(line, Line::Fault(_))) {
             if let Line::Mined { block, committed_by, .. } = line
                 && block.hash() == applied.hash()
             {
@@ -309,7 +316,7 @@ impl Transcript {
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Text(text) => f.write_str(text),
+            Self::Text(text) | Self::Fault(text) => f.write_str(text),
             Self::Election { server, first, times: 1, .. } => {
                 write!(f, "{server} starts an election in term {first}")
             }

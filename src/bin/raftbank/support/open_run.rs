@@ -8,7 +8,7 @@
 use super::source;
 use super::terminal::Progress;
 use raftbank::input::{Kind, Link};
-use raftbank::scenario::{Preparation, Scenario, ScenarioError, Statement};
+use raftbank::scenario::{Player, Preparation, Scenario, ScenarioError, Statement};
 use raftbank::sim::{Replay, Run, RunError, Simulation};
 use raftbank::trace::EventId;
 use std::error::Error;
@@ -64,6 +64,7 @@ fn play_scenario(text: &str) -> Result<Opened, ScenarioError> {
     let is_lesson = scenario
         .statements()
         .any(|(_, statement)| matches!(statement, Statement::Step(_) | Statement::Goal(_)));
+    let ends_with_check = matches!(scenario.statements().last(), Some((_, Statement::Check)));
     let claim = scenario.claim.clone();
     let mut preparation = Preparation::new(scenario, u64::MAX);
     let mut progress = Progress::start("playing");
@@ -74,9 +75,15 @@ fn play_scenario(text: &str) -> Result<Opened, ScenarioError> {
         }
     };
     let engine_note = preparation.engine_note();
-    let players = preparation.into_players().into_iter();
-    let runs: Vec<_> =
-        players.map(|mut player| (player.simulation().to_run(), player.take_output())).collect();
+    let mut players = preparation.into_players();
+    // A lesson may end in the middle of a request on purpose, and `check` has its own note.
+    if !is_lesson && !ends_with_check && failure.is_none() {
+        players.iter_mut().for_each(Player::note_unanswered);
+    }
+    let runs: Vec<_> = players
+        .iter_mut()
+        .map(|player| (player.simulation().to_run(), player.take_output()))
+        .collect();
     if runs.is_empty() {
         return Err(failure.expect("a scenario that was read sets up a cluster, or fails to"));
     }
