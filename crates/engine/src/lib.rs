@@ -11,6 +11,8 @@
 mod legacy;
 #[doc(hidden)]
 pub mod payment_file;
+#[doc(hidden)]
+pub mod saved_state;
 pub mod scenario;
 
 pub use raftbank_bank::{audit, bank, base, chain, channel, client, disk, server, sign};

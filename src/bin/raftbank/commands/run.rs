@@ -5,7 +5,7 @@
 
 use crate::support::open_run::{Opened, Print, display_name, replay};
 use crate::support::terminal::{self, errln, outln};
-use crate::support::{evidence, playable, solution, source, trace};
+use crate::support::{evidence, playable, solution, source, state, trace};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::scenario::library::{Chapter, core_path};
@@ -42,12 +42,16 @@ pub struct Arguments {
     /// Prints the run as scenario text, which plays to the same events.
     #[arg(long, conflicts_with_all = ["trace", "lines"])]
     text: bool,
+    /// Writes each server's stored state at the end into this folder, as readable JSON: its term,
+    /// vote, blocks and snapshot.
+    #[arg(long, value_name = "FOLDER", conflicts_with = "link")]
+    state: Option<PathBuf>,
     /// Writes each server's chain and each client's receipts into this folder, for 'raftbank
     /// audit'.
     #[arg(long, value_name = "FOLDER")]
     evidence: Option<PathBuf>,
     /// Selects one run of a lesson that has several. Otherwise all are printed, but --trace,
-    /// --lines, --text and --evidence take the first.
+    /// --lines, --text, --state and --evidence take the first.
     #[arg(long, value_name = "NUMBER")]
     part: Option<NonZeroUsize>,
     /// Lists the scenarios of the library.
@@ -114,7 +118,7 @@ fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
             return Err(opened.failure.map_or(missing.into(), Into::into));
         }
         Some(part) => part..=part,
-        None if quiet || arguments.evidence.is_some() => 1..=1,
+        None if quiet || arguments.writes_files() => 1..=1,
         None => 1..=count,
     };
     let mut clean = true;
@@ -135,7 +139,7 @@ fn grade(text: &str, code: &str, arguments: &Arguments) -> Result<bool, Box<dyn 
     let solution::Graded { run, report, passes } = solution::grade(text, code)?;
     let quiet = arguments.is_quiet();
     report.into_iter().for_each(|line| print_line(line, quiet));
-    if quiet || arguments.evidence.is_some() || !arguments.why.is_empty() {
+    if quiet || arguments.writes_files() || !arguments.why.is_empty() {
         let opened = Opened::stored(run, "A solution of a challenge.".to_owned());
         play_run(&opened, 0, text, arguments)?;
     }
@@ -143,6 +147,10 @@ fn grade(text: &str, code: &str, arguments: &Arguments) -> Result<bool, Box<dyn 
 }
 
 impl Arguments {
+    fn writes_files(&self) -> bool {
+        self.state.is_some() || self.evidence.is_some()
+    }
+
     /// True if the standard output is for machines.
     fn is_quiet(&self) -> bool {
         self.trace || self.lines || self.text || self.link.is_some()
@@ -199,6 +207,9 @@ fn play_run(
         print_line(format!("balances: {}", balances.join(", ")), quiet);
     }
     let clean = print_verdict(&replay, quiet);
+    if let Some(folder) = &arguments.state {
+        print_line(state::write(simulation.world(), folder)?, quiet);
+    }
     if let Some(folder) = &arguments.evidence {
         print_line(evidence::write(simulation.world(), folder)?.join("\n"), quiet);
     }

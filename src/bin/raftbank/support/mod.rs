@@ -14,5 +14,6 @@ pub mod playable;
 pub mod seed_thread;
 pub mod solution;
 pub mod source;
+pub mod state;
 pub mod terminal;
 pub mod trace;
