@@ -11,6 +11,24 @@ fn refusal(arguments: &[&str]) -> String {
 }
 
 #[test]
+fn a_guessed_command_or_flag_gets_the_real_one() {
+    for (line, tip) in [
+        ("pay Alice Bob 10", "'raftbank serve'"),
+        ("crash S1", "'raftbank run --help'"),
+        ("run", "--list"),
+        ("run terms --json", "--trace"),
+        ("run terms --trcae", "--trace"),
+        ("run terms --nodes 3", "a scenario"),
+        ("grade links.txt --json", "--csv"),
+        ("search --json", "--out"),
+    ] {
+        let error = refusal(&line.split(' ').collect::<Vec<_>>());
+        assert!(error.contains(tip) && !error.contains("'-- --"), "{line}: {error}");
+    }
+    assert!(text(&raftbank(&["run", "cluster servers=3"]).stderr).contains("in a file"));
+}
+
+#[test]
 fn an_audit_names_each_missing_file_once() {
     let expected = "one: there is no such file\ntwo: there is no such file\n";
     assert_eq!(refusal(&["audit", "one", "two"]), expected);

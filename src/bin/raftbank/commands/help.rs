@@ -125,10 +125,16 @@ const NOTES: &[Notes] = &[
     Notes {
         command: "run",
         examples: &[
+            "# Write a scenario with a payment. Play it, and save what each server stores.",
+            r#"echo "cluster servers=3" > pay.txt"#,
+            r#"echo "Alice: transfer Bob 10" >> pay.txt"#,
+            r#"echo "run until quiet" >> pay.txt"#,
+            r#"echo "check" >> pay.txt"#,
+            "raftbank run pay.txt --state disks",
             "# Play a lesson, and ask about the state at its end.",
-            "raftbank run terms --why S1",
+            "raftbank run the_leader_crashes --why S1",
             "# Write its run as a scenario. Edit that, and then play it.",
-            "raftbank run terms --text > mine.txt",
+            "raftbank run the_leader_crashes --text > mine.txt",
             "raftbank run mine.txt",
             "# Save every event as a line of JSON.",
             "raftbank run mine.txt --trace > trace.jsonl",

@@ -19,6 +19,7 @@ mod serve;
 mod swarm;
 #[cfg_attr(not(unix), path = "no_test.rs")]
 mod test;
+mod tips;
 
 use std::process::ExitCode;
 
@@ -64,7 +65,11 @@ enum Command {
 
 /// Parses the command line and runs the subcommand.
 pub fn main() -> ExitCode {
-    let arguments = Arguments::from_arg_matches(&program().get_matches());
+    let matches = program().try_get_matches().unwrap_or_else(|error| {
+        let command = std::env::args_os().nth(1).unwrap_or_default();
+        tips::with_tips(error, &command.to_string_lossy()).exit()
+    });
+    let arguments = Arguments::from_arg_matches(&matches);
     match arguments.unwrap_or_else(|error| error.exit()).command {
         Command::Serve(arguments) => serve::main(&arguments),
         Command::Swarm(arguments) => swarm::main(&arguments),

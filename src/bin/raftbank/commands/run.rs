@@ -24,7 +24,7 @@ const BAD_ARGUMENTS: u8 = 2;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// A run as the page exports it, a link to one, a scenario as text, or a scenario of the
+    /// A run as the page exports it, a link to one, a file with a scenario, or a scenario of the
     /// library by its name; '-' reads standard input. The link of a solved challenge is graded
     /// again.
     #[arg(value_name = "FILE or LINK", required_unless_present_any = ["list", "link"])]
@@ -47,7 +47,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FOLDER", conflicts_with = "link")]
     state: Option<PathBuf>,
     /// Writes each server's chain and each client's receipts into this folder, for 'raftbank
-    /// audit'.
+    /// audit'. The run needs signatures: on=signatures in a scenario's 'cluster' line.
     #[arg(long, value_name = "FOLDER")]
     evidence: Option<PathBuf>,
     /// Selects one run of a lesson that has several. Otherwise all are printed, but --trace,

@@ -15,7 +15,10 @@ use std::{fs, io};
 
 #[derive(Debug, thiserror::Error)]
 pub enum EvidenceError {
-    #[error("nobody signs in this run: the rule 'signatures' is off")]
+    #[error(
+        "nobody signs in this run: the rule 'signatures' is off. Write on=signatures in the \
+         scenario's 'cluster' line, or use --state, which needs no signatures"
+    )]
     Unsigned,
     #[error("{} is not from this run, so no evidence was written. Choose an empty folder", .0.display())]
     OtherRun(PathBuf),

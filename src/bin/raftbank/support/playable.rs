@@ -18,6 +18,8 @@ pub enum PlayableError {
     Link(#[from] LinkError),
     #[error("there is no such file or lesson. {}", hint(.0))]
     NoFileOrLesson(Option<&'static str>),
+    #[error("there is no such file. Save a scenario in a file, or name '-' and pipe it in")]
+    ScenarioAsArgument,
     #[error("there is no lesson '{name}'. {}", hint(.closest))]
     NoLesson { name: String, closest: Option<&'static str> },
     #[error("it is a receipt, a chain or a disk: check it with 'raftbank audit'")]
@@ -55,6 +57,11 @@ pub fn read(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
         Err(PlayableError::Source(error)) if !matches!(error, SourceError::Input(_)) => {
             match lesson(argument) {
                 Some(text) => Ok((text, LinkOptions::default())),
+                None if matches!(error, SourceError::NotFound)
+                    && argument.starts_with("cluster ") =>
+                {
+                    Err(PlayableError::ScenarioAsArgument)
+                }
                 None if matches!(error, SourceError::NotFound) && may_be_name(argument) => {
                     Err(PlayableError::NoFileOrLesson(names::closest(argument, names::playable())))
                 }
