@@ -19,6 +19,7 @@ mod lessons;
 mod logs;
 mod near_misses;
 mod parsers;
+mod run;
 mod search;
 mod swarm;
 

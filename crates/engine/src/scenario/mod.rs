@@ -35,6 +35,8 @@ mod annotations;
 mod author_tests;
 mod comment;
 mod condition;
+#[cfg(test)]
+mod demonstration_tests;
 mod error;
 mod evaluate;
 mod export;

@@ -1,0 +1,79 @@
+//! Tests a payment in the terminal, and the stored state that `run --state` writes.
+
+use super::files::{folder_with, result_in};
+use super::{raftbank, text, with_input};
+use serde_json::{Value, json};
+use std::fs;
+
+const PAYMENT: &str = "cluster servers=3 leader=S1\nAlice: transfer Bob 10\nrun until quiet\n";
+
+fn play(scenario: &str) -> String {
+    let output = with_input(&["run", "-"], scenario.as_bytes());
+    assert!(output.status.success(), "{output:?}");
+    text(&output.stdout)
+}
+
+#[test]
+fn the_scenario_in_the_help_pays() {
+    let help = text(&raftbank(&["run", "--help"]).stdout);
+    let echoed = help.lines().filter(|line| line.starts_with("  echo "));
+    let lines: Vec<_> = echoed.filter_map(|line| line.split('"').nth(1)).collect();
+    assert!(play(&lines.join("\n")).contains("ok: Alice 90, Bob 110"));
+}
+
+#[test]
+fn a_payment_that_gets_no_time_is_noted_once() {
+    for end in ["check", ""] {
+        let printed = play(&PAYMENT.replace("run until quiet", end));
+        let note = "1 request is unanswered: add 'run until all answered'";
+        assert_eq!(printed.matches(note).count(), 1, "{printed}");
+    }
+}
+
+#[test]
+fn a_file_with_the_transcript_of_an_earlier_release_passes() {
+    let printed = play(&format!(
+        "{PAYMENT}isolate S3\nAlice: balance\nrun until all answered\n---\n\
+         Alice #2 ← S1: balance 90 at height 2, 90 pending\n"
+    ));
+    assert!(printed.contains("balance 90 at height 2\n"), "{printed}");
+}
+
+#[test]
+fn the_state_has_snapshots_crashed_servers_and_damage() {
+    let faults =
+        "snapshot S1\nrun 100ms\ncrash S2 S3\nedit S3 block/2 '{torn'\nedit S3 snapshot ''";
+    for cluster in ["cluster", "cluster on=signatures"] {
+        let folder = folder_with(&[("pay.txt", &(PAYMENT.replace("cluster", cluster) + faults))]);
+        let (code, printed) = result_in(&folder, &["run", "pay.txt", "--state", "disks"]);
+        assert_eq!(code, Some(0), "{printed}");
+        let [compacted, crashed, damaged] = ["S1", "S2", "S3"].map(|server| {
+            let path = folder.path().join(format!("disks/{server}-state.json"));
+            let text = fs::read_to_string(path).unwrap();
+            assert!(text.starts_with("{\n  \"term\": 1,\n"), "{text}");
+            serde_json::from_str::<Value>(&text).unwrap()
+        });
+        assert_eq!(compacted["raftbank/S1/snapshot"]["value"]["block"]["height"], 2);
+        assert_eq!(crashed["transactions"][0]["amount"], 10);
+        assert_eq!(damaged["raftbank/S3/block/2"], "{torn");
+        assert_eq!(damaged["unreadable"], json!(["snapshot", "block/2"]));
+    }
+}
+
+#[test]
+fn the_state_replaces_no_file() {
+    let folder = folder_with(&[("pay.txt", PAYMENT), ("mine/S2-state.json", "notes")]);
+    for (target, expected) in [("mine", 1), ("pay.txt", 1), ("new", 0), ("new", 0)] {
+        let (code, printed) = result_in(&folder, &["run", "pay.txt", "--state", target]);
+        assert_eq!(code, Some(expected), "{printed}");
+    }
+    assert_eq!(fs::read_to_string(folder.path().join("mine/S2-state.json")).unwrap(), "notes");
+    assert!(!folder.path().join("mine/S1-state.json").exists());
+}
+
+#[test]
+fn evidence_without_signatures_names_the_setting() {
+    let folder = folder_with(&[("pay.txt", PAYMENT)]);
+    let (code, printed) = result_in(&folder, &["run", "pay.txt", "--evidence", "proofs"]);
+    assert!(code == Some(1) && printed.contains("on=signatures"), "{printed}");
+}
