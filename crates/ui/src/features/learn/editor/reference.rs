@@ -49,6 +49,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
         rows: &[
             ("Alice: transfer Bob 4 via S2\nAlice: balance", "clients"),
             ("crash S1 S2\nrestart S1\nstop S1\npause S1\nresume S1", "servers, one or several"),
+            ("crash leader", "in any action, the server that leads at that moment"),
             (
                 "isolate S1\npartition S1 | S2 S3\ncut S1 -> S2\nmend S1 -> S2\nunite\nheal",
                 "network faults; unite ends a partition, heal restores every link",
@@ -89,6 +90,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
             ("S1 up\nS1 down\nS1 mining\nS1 convicted", "its state"),
             ("S1 leads\nS1 campaigns\nS1 follows S2\nS1 term 2\nS1 voted S2", "elections"),
             ("S1 has 3\nS1 commits 3", "its log, or its commit index, reaches 3"),
+            ("S1 Alice 6", "a balance in its own ledger"),
             ("S1 log 3", "its log ends at 3"),
             ("S1 mined 3\nS1 dropped 3", "it wrote or discarded a block 3"),
         ],
@@ -112,7 +114,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::scenario::Scenario;
+    use raftbank_engine::scenario::{Scenario, parse_action};
 
     fn examples(section: &Section) -> impl Iterator<Item = &'static str> {
         section.rows.iter().flat_map(|(examples, _)| examples.lines())
@@ -149,8 +151,10 @@ mod tests {
         let rows = SECTIONS.iter().flat_map(|section| section.rows);
         let known: Vec<String> =
             rows.flat_map(|(examples, _)| words(examples)).chain(words(PROSE)).collect();
-        for wrong in ["x", "cluster x=1", "expect ?", "expect S1 x", "expect Alice #1 x"] {
-            let message = Scenario::parse(&format!("# A claim.\n{wrong}")).unwrap_err().message;
+        let errors = ["cluster x=1", "expect ?", "expect S1 x", "expect Alice #1 x"]
+            .map(|wrong| Scenario::parse(&format!("# A claim.\n{wrong}")).unwrap_err());
+        for error in errors.into_iter().chain(parse_action("x").err()) {
+            let message = error.message;
             let offered = words(message.split(", found").next().unwrap());
             assert!(offered.len() > 8, "{message}");
             let missing: Vec<_> = offered.iter().filter(|word| !known.contains(word)).collect();
