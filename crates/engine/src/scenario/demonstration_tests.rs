@@ -1,4 +1,5 @@
-//! Tests of what a demonstration needs: one server's balances, `leader`, and faults in the transcript.
+//! Tests of what a demonstration needs: one server's balances, `leader`, and faults in
+//! the transcript.
 
 use super::leader_line::LeaderLine;
 use super::statement::statements;
@@ -90,7 +91,9 @@ fn a_slow_election_gets_a_timeout_that_works() {
             message.split(' ').find(|word| word.starts_with("election=")).expect(&message);
         play_exactly(&Scenario::parse(&format!("{text} {setting}")).unwrap()).unwrap();
     }
-    let message = failure(&scenario("crash leader\nrun until a leader within 1ms"));
+    let message = failure(
+        &Scenario::parse("cluster original delay=5s\nrun until a leader within 1s").unwrap(),
+    );
     assert!(!message.contains("election timeout"), "{message}");
 }
 

@@ -134,7 +134,9 @@ impl Player {
             (Wait::TimedOut, Some((condition, within))) => {
                 let world = self.simulation.world();
                 let mut actual = condition.instead(world);
-                if self.holds(&Condition::NoLeader) && has_connected_majority(world) {
+                // The timeout is to blame only if an election had its time and its majority.
+                let had_time = within >= world.config().election_timeout_max.times(3);
+                if had_time && self.holds(&Condition::NoLeader) && has_connected_majority(world) {
                     actual += &slow_election::explanation(world);
                 }
                 Err(PlayError::TimedOut { condition, within, actual })

@@ -4,10 +4,12 @@
 use raftbank_bank::base::{Rule, Span};
 use raftbank_sim::sim::{Config, World};
 
-/// Returns sentences to append to an error. They are empty if every election fits into the timeout.
+/// Returns sentences to append to an error. They are empty if an average election fits into an
+/// average timeout.
 pub(super) fn explanation(world: &World) -> String {
     let config = world.config();
-    let delay = world.channel().settings().delay_max;
+    let network = world.channel().settings();
+    let delay = mean(network.delay_min, network.delay_max);
     let messages = match config.members() {
         1 => return String::new(),
         _ if config.rules.is_on(Rule::PreVote) => 4,
@@ -17,14 +19,18 @@ pub(super) fn explanation(world: &World) -> String {
     let election = delay.times(messages) + config.disk_sync.times(2);
     let shortest = config.election_timeout_min;
     let longest = config.election_timeout_max;
-    if election < shortest {
+    if election < mean(shortest, longest) {
         return String::new();
     }
     format!(
-        ". The election timeout, {shortest}-{longest}, is too short: with a delay of {delay}, an \
-         election can take {election}. {}",
+        ". The election timeout, {shortest}-{longest}, is too short: with a mean delay of \
+         {delay}, an election takes {election}. {}",
         remedy(config, election)
     )
+}
+
+fn mean(least: Span, most: Span) -> Span {
+    Span(least.0.midpoint(most.0))
 }
 
 /// Suggests a timeout that leaves room for an election, if the settings allow such a long one.
