@@ -24,7 +24,7 @@ pub(super) const BY_FIRST_WORD: &Table = &[
     ("nudge elect timeout leader", "'nudge S1', which makes S1 time out"),
     ("transfer", "'Alice: transfer Bob 4' or 'transfer leadership S2'"),
     (A_CLIENT, "'Alice: transfer Bob 4' or 'Alice: balance'"),
-    (A_SERVER, "the action first, as in 'crash S1' or 'expect S1 leads'"),
+    (A_SERVER, "the action first, as in 'crash S1', 'expect S1 leads' or 'expect S1 Alice 100'"),
     ("cluster servers nodes off", "'cluster servers=5 leader=S1 off=pre-vote,check-quorum', without spaces in a setting"),
     ("step say text print note", "'step \"S1 leads.\"'"),
     ("predict question ask quiz", "'predict \"Who leads?\"'"),
@@ -40,6 +40,7 @@ pub(super) const BY_ANY_WORD: &Table = &[
     ("pay pays payment send sends give gives money transfers transaction deposit withdraw", A_PAYMENT),
     ("balance balances checkbalance showbalance", "'Alice: balance', or 'expect S1 Alice 100' for one server"),
     ("pause freeze suspend resume unpause", "'pause S1' or 'resume S1'"),
+    ("exit quit end", "'check' for the final balances: a scenario ends with its last line"),
     ("stop", "'stop S1'"),
     ("members add remove join leave", "'members S1-S2-S4', naming all that are to be members"),
     ("network latency loss", "'network delay=10ms-30ms loss=10%'"),
@@ -103,7 +104,10 @@ pub(super) fn advise(text: &str, mut error: ScenarioError) -> ScenarioError {
     let rest: String = text.chars().skip(error.column - 1).collect();
     if rest.trim() == text.trim() {
         let word = quote(text.split_whitespace().next().unwrap_or_default());
-        error.message = format!("no statement begins with '{word}'. Write {}", nearest(text));
+        error.message = match nearest(text) {
+            Some(advice) => format!("no statement begins with '{word}'. Write {advice}"),
+            None => format!("expected {ANY_STATEMENT}, found '{word}'"),
+        };
         return error;
     }
     let (first, found) = (key(text), key(&rest));
@@ -123,13 +127,13 @@ pub(super) fn advise(text: &str, mut error: ScenarioError) -> ScenarioError {
 }
 
 /// Returns the advice for a line that begins with no keyword.
-fn nearest(text: &str) -> &'static str {
+fn nearest(text: &str) -> Option<&'static str> {
     let advice = |word: &str| look_up(BY_FIRST_WORD, word).or_else(|| look_up(BY_ANY_WORD, word));
     if text.trim_start().starts_with("//") {
-        return A_COMMENT;
+        return Some(A_COMMENT);
     }
     let words = words(text);
-    let Some(first) = words.first() else { return ANY_STATEMENT };
+    let first = words.first()?;
     let rows = BY_FIRST_WORD.iter().chain(BY_ANY_WORD);
     let known = rows.flat_map(|(words, _)| words.split(' '));
     let mut telling = words.iter().filter(|word| !VAGUE.contains(&word.as_str()));
@@ -140,7 +144,6 @@ fn nearest(text: &str) -> &'static str {
         .or_else(|| telling.find_map(|word| advice(word)))
         .or_else(|| advice(spelling::closest(first, known, EDITS_MAX)?))
         .or(is_from_to_amount.then_some(A_PAYMENT))
-        .unwrap_or(ANY_STATEMENT)
 }
 
 /// Splits the text before any quotation into words, as the tables spell them. `moneyTransfer(1)`

@@ -260,7 +260,8 @@ proptest! {
     #[test]
     fn a_line_that_is_no_statement_gets_a_short_example(line in "[A-Z(é|][ -9A-zé“]{0,200}") {
         let message = statement::statements(1, &line).unwrap_err().message;
-        prop_assert!(message.contains(". Write ") && message.chars().count() < 250, "{message}");
+        let has_example = message.contains(". Write ") || message.contains(ANY_STATEMENT);
+        prop_assert!(has_example && message.chars().count() < 250, "{message}");
     }
 
     #[test]

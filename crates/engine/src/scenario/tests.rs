@@ -90,7 +90,12 @@ fn syntax_errors_give_line_and_column() {
         assert_eq!(error_of_line(line), expected, "{line}");
     }
     let check = |line, expected: Expect| expected.assert_eq(&error_of_line(line));
-    check("explode", expect!["line 2, column 1: no statement begins with 'explode'"]);
+    check(
+        "explode",
+        expect![
+            "line 2, column 1: expected a statement such as 'Alice: transfer Bob 4', 'crash S1', 'run 2s' or 'check', found 'explode'"
+        ],
+    );
     check(
         "cluster Mallory=3",
         expect![
