@@ -46,15 +46,28 @@ impl Server {
         }
 
         // Drop the blocks only some time later, when slow followers have had them too.
-        let keep_behind = self.setup.limits.keep_behind;
-        let is_due = |checkpoint: &mut Arc<Checkpoint>| {
-            block.height().0 >= checkpoint.height().0.saturating_add(keep_behind)
-        };
-        if let Some(checkpoint) = self.pending_snapshot.take_if(is_due) {
+        let is_due = self.next_compaction().is_some_and(|due| block.height() >= due);
+        if let Some(checkpoint) = self.pending_snapshot.take_if(|_| is_due) {
             // Runs saved by early releases retained no blocks, and must replay that way.
             let retains = self.setup.rules.has(Change::RetainedLog);
             self.compact(checkpoint, if retains { Raft::compact_retaining } else { Raft::compact });
         }
+    }
+
+    /// Returns the applied index at which the captured checkpoint replaces its blocks.
+    ///
+    /// That index must be the same after a restart, or frequent restarts would put it off for ever.
+    /// A signing server then captures a later block, because it has stored only its newest
+    /// certificate. So it counts from the block at which the checkpoint became due.
+    fn next_compaction(&self) -> Option<Index> {
+        let captured = self.pending_snapshot.as_ref()?.height();
+        let limits = &self.setup.limits;
+        let start = if self.setup.signs() && self.setup.rules.has(Change::CompactByLogLength) {
+            self.base().0.saturating_add(limits.compact_after)
+        } else {
+            captured.0
+        };
+        Some(Index(start.saturating_add(limits.keep_behind)))
     }
 
     /// Returns whether to capture a checkpoint at this block. With signatures, the server waits

@@ -137,7 +137,7 @@ pub struct Server {
     last_ticket: Ticket,
     /// The latest snapshot. `None` if the log still starts at genesis.
     checkpoint: Option<Arc<Checkpoint>>,
-    /// A checkpoint that becomes the next snapshot once `keep_behind` more blocks are applied.
+    /// A checkpoint that becomes the next snapshot within `keep_behind` more applied blocks.
     pending_snapshot: Option<Arc<Checkpoint>>,
     /// A snapshot that was just installed, and its sender, until it is reported to the trace.
     installed: Option<(ServerId, Arc<Checkpoint>)>,

@@ -81,7 +81,7 @@ pub struct Limits {
     pub uncommitted_blocks: u64,
     /// Number of blocks between snapshots, at least 1.
     pub compact_after: u64,
-    /// Number of blocks to apply after a snapshot's block before compacting, so that a slightly
+    /// Number of blocks to apply after a snapshot is due before compacting, so that a slightly
     /// lagging follower can catch up from the log.
     pub keep_behind: u64,
 }

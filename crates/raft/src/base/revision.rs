@@ -28,7 +28,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(6);
+    pub const CURRENT: Self = Self(7);
 
     /// Fails if the revision is newer than this engine.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -106,6 +106,9 @@ pub enum Change {
     CompareRecordedRequests,
     /// A signing server adopts no term from a pre-vote request whose log is behind its own.
     IgnoreLaggingPreVote,
+    /// A signing server counts the wait for a compaction from its last snapshot, so that a restart
+    /// does not prolong it.
+    CompactByLogLength,
 }
 
 impl Change {
@@ -139,6 +142,7 @@ impl Change {
             | Self::BoundedStop
             | Self::CompareRecordedRequests
             | Self::IgnoreLaggingPreVote => Revision(6),
+            Self::CompactByLogLength => Revision(7),
         }
     }
 }

@@ -177,6 +177,8 @@ fn a_snapshot_keeps_the_votes_of_the_latest_terms() {
         former.run_until(former.world().now() + Span::secs(1));
         let _ = former.act(Action::TransferLeadership { to });
     }
+    // The last opening block gets a certificate of its own, so that no snapshot is late.
+    former.run_until(former.world().now() + Span::secs(1));
     let (id, _) = pay(&mut former, 1);
     let after = Simulation::new(config, 1, former.world().disks()).expect("the settings are valid");
     for (server, node) in after.world().nodes() {

@@ -251,3 +251,7 @@ impl Disruption {
         }
     }
 }
+
+#[cfg(test)]
+#[path = "progress_tests.rs"]
+mod tests;
