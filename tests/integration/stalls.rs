@@ -1,5 +1,6 @@
 //! Plays the scenarios in `tests/data/stalls`, each of which shows a fault of engine revision 5, and
-//! opens the banks that it leaves stalled.
+//! opens the banks that it leaves stalled. Also interrupts the changes of members that stall on
+//! revision 6.
 
 use raftbank::base::{Revision, Span};
 use raftbank::disk::MemoryDisk;
@@ -106,6 +107,40 @@ fn a_bank_that_was_saved_in_a_stall_goes_on_when_it_is_opened() {
         }
         assert_chains_prove_commits(&bank, name);
         assert_eq!(Disks::load(mirror.storage()).unwrap(), bank.world().disks(), "{name}");
+    }
+}
+
+#[test]
+fn without_opening_blocks_a_new_leader_finishes_a_change_of_members() {
+    const REQUESTED: &str = "";
+    const APPENDED: &str = "run until S2 has 2 and S3 has 2";
+    const COMMITTED: &str = "run until S2 commits 2 and S3 commits 2 and S4 commits 2";
+    for (stage, signatures) in [
+        (REQUESTED, ""),
+        (REQUESTED, "on=signatures"),
+        (APPENDED, ""),
+        (APPENDED, "on=signatures"),
+        (COMMITTED, "on=signatures"),
+    ] {
+        for revision in [Revision(6), Revision::CURRENT] {
+            let text = format!(
+                "# The leader crashes during a change, and nobody pays afterwards.\n\
+                 cluster servers=4 spares=1 leader=S1 off=opening-block attempts=5000 \
+                 revision={revision} {signatures}\n\
+                 Alice: transfer Bob 1\n\
+                 run until quiet\n\
+                 members S1-S2-S3-S4\n\
+                 {stage}\n\
+                 crash S1\n\
+                 run 15s\n"
+            );
+            let bank = played(&text);
+            let committed = bank.checkers().committed();
+            let members = committed.membership_at(committed.height()).unwrap();
+            let has_ended = members.to_string() == "S1-S2-S3-S4";
+            assert_eq!(has_ended, revision == Revision::CURRENT, "{text}");
+            assert!(bank.checkers().is_clean(), "{text}");
+        }
     }
 }
 

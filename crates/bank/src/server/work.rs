@@ -74,8 +74,7 @@ impl Server {
     /// Starts the next block if one is needed. A term's first block is mined even if empty: until
     /// it commits, no older block can commit and no read is served (paper §5.4.2, §8).
     fn maybe_start_mining(&mut self, now: Time) {
-        let opens_term =
-            self.setup.rules.is_on(Rule::OpeningBlock) && self.raft.last_term() < self.raft.term();
+        let opens_term = self.raft.last_term() < self.raft.term() && self.needs_opening_block();
         let has_transfers =
             !self.mempool.is_empty() && self.blocks_ahead() < self.setup.limits.uncommitted_blocks;
 
@@ -93,6 +92,15 @@ impl Server {
         if is_needed_if_empty || !candidate.body().transactions.is_empty() {
             self.start_mining(candidate, now);
         }
+    }
+
+    /// Whether a term's first block is mined without waiting for a transfer. Even with the rule
+    /// off, an inherited change of members gets that block, since it may be unable to end otherwise.
+    fn needs_opening_block(&self) -> bool {
+        let rules = self.setup.rules;
+        let is_changing =
+            self.raft.membership().is_joint() || self.raft.membership_index() > self.raft.commit();
+        rules.is_on(Rule::OpeningBlock) || (is_changing && rules.has(Change::OpenTermForChange))
     }
 
     /// Starts mining an empty block, if this server leads and is not already mining.

@@ -109,6 +109,9 @@ pub enum Change {
     /// A signing server counts the wait for a compaction from its last snapshot, so that a restart
     /// does not prolong it.
     CompactByLogLength,
+    /// With the rule `opening-block` off, a leader still opens its term if a change of members
+    /// waits for that.
+    OpenTermForChange,
 }
 
 impl Change {
@@ -142,7 +145,7 @@ impl Change {
             | Self::BoundedStop
             | Self::CompareRecordedRequests
             | Self::IgnoreLaggingPreVote => Revision(6),
-            Self::CompactByLogLength => Revision(7),
+            Self::CompactByLogLength | Self::OpenTermForChange => Revision(7),
         }
     }
 }

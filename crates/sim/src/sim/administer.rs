@@ -19,7 +19,7 @@
 use super::node::{Node, Shutdown};
 use super::{ActError, Action, World};
 use crate::trace::{EventId, EventKind, StopReason};
-use raftbank_bank::base::{Change, Membership, ServerId, reached_by_quorum};
+use raftbank_bank::base::{Change, Membership, Rule, ServerId, reached_by_quorum};
 use raftbank_bank::server::Server;
 use raftbank_raft::{ChangeRefused, Role};
 
@@ -138,7 +138,22 @@ impl World {
         match self.running_server(id).raft().plan_change(wanted) {
             Ok(_) => self.ask_leader(id, wanted.clone(), cause),
             Err(ChangeRefused::Unchanged) if is_current() => self.requested_members = None,
+            Err(ChangeRefused::TooEarly) => self.ask_to_open_term(id, cause),
             Err(_) => {}
+        }
+    }
+
+    /// Has a leader mine the first block of its term, if it would wait for a transfer. It accepts no
+    /// change of members before that block is committed.
+    fn ask_to_open_term(&mut self, leader: ServerId, cause: Option<EventId>) {
+        let rules = self.config().rules;
+        let raft = self.running_server(leader).raft();
+        let waits = !rules.is_on(Rule::OpeningBlock) && raft.last_term() < raft.term();
+        if waits && rules.has(Change::OpenTermForChange) {
+            let now = self.local(leader);
+            self.running_server_mut(leader).mine_empty(now);
+            let output = self.machine(leader).take_output(now);
+            self.dispatch(leader, output, cause);
         }
     }
 
