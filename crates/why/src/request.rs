@@ -176,10 +176,7 @@ fn answered(
         Verdict::Invalid { .. } => {
             Some(Reason::new("It could never be valid, so the first server refused it at once."))
         }
-        Verdict::Stale { .. } => Some(Reason::new(
-            "The bank has forgotten the outcome for this serial number, or the number may belong to \
-             another payment. The statement shows whether the money moved.",
-        )),
+        Verdict::Stale { .. } => Some(reused_number::unknown_outcome(context, id)),
         Verdict::Busy => None,
     };
 

@@ -40,6 +40,31 @@ pub fn describe(context: &ExplainContext<'_>, id: RequestId) -> Option<Reason> {
     })
 }
 
+/// Explains an unknown outcome, and says what the client can do.
+pub fn unknown_outcome(context: &ExplainContext<'_>, id: RequestId) -> Reason {
+    Reason::new(
+        "The bank has forgotten the outcome for this serial number, or the number may belong to \
+         another payment. The request can no longer take effect, so check the balance before \
+         paying again.",
+    )
+    .because(compacted_block(context, id))
+}
+
+/// Names the block that used a number, if snapshots have replaced it. Its outcome is left out,
+/// because it may be that of another payment.
+fn compacted_block(context: &ExplainContext<'_>, id: RequestId) -> Option<Reason> {
+    let most_advanced = context.up().max_by_key(|server| server.applied())?;
+    let Seen::Recorded { height, .. } = most_advanced.committed_ledger().seen(id) else {
+        return None;
+    };
+    context.up().all(|server| server.block_at(height).is_none()).then(|| {
+        Reason::new(format!(
+            "Block {height} had a payment with this number, but the snapshot that replaced it keeps \
+             neither the receiver nor the amount."
+        ))
+    })
+}
+
 /// Locates a pending transfer whose number the bank has used, unless that was for this transfer.
 pub fn location(history: &RequestHistory<'_>) -> Option<Location> {
     const CANNOT_TELL: &str = "its number is used, and the bank no longer knows for which payment.";

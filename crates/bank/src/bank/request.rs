@@ -121,7 +121,7 @@ pub enum Verdict {
     /// The request can never be valid.
     Invalid { reason: Invalid },
     /// The outcome is unknown: the bank has forgotten it, or the sequence number may belong to
-    /// another request. The transfer may have been paid, which the client's statement shows.
+    /// another request. The transfer may have been paid, so check the balance before paying again.
     Stale {
         /// The lowest sequence number above all that the session has seen.
         lowest_accepted: u64,

@@ -35,7 +35,7 @@
 //!   the earlier request's outcome. So whoever starts a client whose saved state may be lost or
 //!   outdated must raise [`Saved::next_seq`] above every number in use, and must not trust an
 //!   outcome for a saved request whose number another transfer may have. The simulator reads both
-//!   from the servers' disks.
+//!   from the servers' disks, and looks such a request up in their committed blocks.
 
 mod retry;
 mod saved;
@@ -104,13 +104,22 @@ struct Pending {
     /// Whether the next retry keeps trusting the last server. It is set only in runs of revision 0,
     /// where a client that got `Busy` asked the same leader again.
     keeps_target: bool,
-    /// Whether an outcome for its number may be that of another transfer.
-    is_in_doubt: bool,
+    origin: Origin,
+}
+
+/// The source of an unanswered request, which decides how far a reply can be trusted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Origin {
+    Submitted,
+    /// The saved state, which may be an old copy.
+    Saved,
+    /// The saved state, and an outcome for its number may be that of another transfer.
+    SavedInDoubt,
 }
 
 impl Pending {
-    fn new(state: RequestState, resend_at: Time) -> Self {
-        Self { state, resend_at, tried: Set::new(), keeps_target: false, is_in_doubt: false }
+    fn new(state: RequestState, resend_at: Time, origin: Origin) -> Self {
+        Self { state, resend_at, tried: Set::new(), keeps_target: false, origin }
     }
 }
 
@@ -153,7 +162,7 @@ impl Client {
         // its old number.
         let mut recover = |request: &Request| {
             let resend_at = now + span_between(&mut rng, Span::ZERO, config.first_timeout);
-            Pending::new(RequestState::new(*request, None, now), resend_at)
+            Pending::new(RequestState::new(*request, None, now), resend_at, Origin::Saved)
         };
         let pending = saved.unanswered.iter().map(|request| (request.id.seq, recover(request)));
         let pending = pending.collect();
@@ -175,11 +184,13 @@ impl Client {
     }
 
     /// Marks the unanswered requests whose numbers another transfer may have. They are still sent,
-    /// but a reply names only the number, so their outcomes end them as [`Verdict::Stale`].
+    /// but a reply names only the number, so its outcome is not believed.
     #[doc(hidden)]
     pub fn doubt_requests(&mut self, may_be_taken: impl Fn(&Request) -> bool) {
         for pending in self.pending.values_mut() {
-            pending.is_in_doubt = may_be_taken(&pending.state.request);
+            if may_be_taken(&pending.state.request) {
+                pending.origin = Origin::SavedInDoubt;
+            }
         }
     }
 
@@ -197,7 +208,7 @@ impl Client {
         let id = RequestId { client: self.id, seq };
         let request =
             Request { id, lowest_unanswered: self.lowest_unanswered(), operation, signature: None };
-        let pending = Pending::new(RequestState::new(request, via, now), now);
+        let pending = Pending::new(RequestState::new(request, via, now), now, Origin::Submitted);
 
         // The caller saves the new state before it sends, so a reload cannot reuse the number.
         self.next_seq += 1;
@@ -210,6 +221,19 @@ impl Client {
 
     /// Handles a reply.
     pub fn receive(&mut self, from: ServerId, reply: Reply, now: Time) {
+        self.receive_or_look_up(from, reply, now, |_| None);
+    }
+
+    /// Handles a reply. If it leaves the outcome of a saved request unknown, asks `look_up` for the
+    /// outcome of exactly that transfer in a committed block.
+    #[doc(hidden)]
+    pub fn receive_or_look_up(
+        &mut self,
+        from: ServerId,
+        reply: Reply,
+        now: Time,
+        look_up: impl FnOnce(&Request) -> Option<Verdict>,
+    ) {
         let Reply { id, verdict } = reply;
         if let Err(reason) = self.expects(id) {
             self.events.push(Event::Ignored { id, from, reason });
@@ -217,6 +241,7 @@ impl Client {
         }
         self.remember_server(from, &verdict);
         if verdict.is_final() {
+            let verdict = self.own_verdict(id, verdict, look_up);
             self.finish(id, from, verdict, now);
         } else {
             self.back_off(id, from, now);
@@ -336,15 +361,31 @@ impl Client {
         }
     }
 
+    /// Turns the bank's final verdict on a number into the verdict on this client's request.
+    fn own_verdict(
+        &self,
+        id: RequestId,
+        verdict: Verdict,
+        look_up: impl FnOnce(&Request) -> Option<Verdict>,
+    ) -> Verdict {
+        let Pending { state, origin, .. } = &self.pending[&id.seq];
+        let unknown = match (verdict, origin) {
+            (Verdict::Committed { .. } | Verdict::Refused { .. }, Origin::SavedInDoubt) => {
+                Verdict::Stale { lowest_accepted: self.next_seq }
+            }
+            (Verdict::Stale { .. }, Origin::Saved | Origin::SavedInDoubt) => verdict,
+            _ => return verdict,
+        };
+        if self.rules.has(Change::LookUpOutcomes) {
+            look_up(&state.request).unwrap_or(unknown)
+        } else {
+            unknown
+        }
+    }
+
     /// Completes a request with its final verdict.
     fn finish(&mut self, id: RequestId, from: ServerId, verdict: Verdict, now: Time) {
         let pending = self.pending.remove(&id.seq).expect("only expected replies finish requests");
-        let verdict = match verdict {
-            Verdict::Committed { .. } | Verdict::Refused { .. } if pending.is_in_doubt => {
-                Verdict::Stale { lowest_accepted: self.next_seq }
-            }
-            _ => verdict,
-        };
         let mut state = pending.state;
         assert_eq!(state.status, Status::Pending, "a request ends once");
         state.status = Status::Done { verdict, at: now };

@@ -15,7 +15,7 @@
 use super::mempool::Offer;
 use super::packet::MAX_HOPS;
 use super::{Fact, Packet, Server, Setup};
-use crate::bank::{Ledger, Operation, Reply, Request, RequestId, Seen, Verdict};
+use crate::bank::{Ledger, Operation, Reply, Request, RequestId, Seen, Transaction, Verdict};
 use crate::base::{Change, Endpoint, Map, Span, Time};
 use crate::chain::Block;
 use raftbank_raft::ReadId;
@@ -208,6 +208,21 @@ impl Server {
             return Some(Verdict::Stale { lowest_accepted: session.first_unseen() });
         }
         seen.verdict()
+    }
+
+    /// Returns the outcome of exactly this transfer, if an applied block that the server still has
+    /// contains it. A damaged log is not trusted.
+    #[doc(hidden)]
+    pub fn look_up(&self, request: &Request) -> Option<Verdict> {
+        if self.raft.is_abstaining() {
+            return None;
+        }
+        let asked = Transaction::from_request(request)?;
+        let applied = self.raft.log().between(self.base(), self.applied());
+        std::iter::once(self.base_block()).chain(applied).find_map(|block| {
+            let (_, outcome) = block.receipts().find(|(executed, _)| **executed == asked)?;
+            Some(outcome.verdict(block.height()))
+        })
     }
 
     /// Holds a request until a leader is known. If the mempool is full there is no reply.

@@ -42,6 +42,8 @@ pub struct UsedNumbers {
     snapshots: Vec<Checkpoint>,
     /// Whether a block that may be committed is on no disk in a readable form.
     has_hidden_block: bool,
+    /// Whether any block below a snapshot is taken to be committed, as in revision 6.
+    trusts_replaced_blocks: bool,
 }
 
 impl UsedNumbers {
@@ -51,6 +53,7 @@ impl UsedNumbers {
         if rules.has(Change::CompareRecordedRequests) {
             let mentioned: Vec<_> = disks.into_iter().flat_map(|disk| used.read(disk)).collect();
             used.has_hidden_block = mentioned.iter().any(|block| !used.covers(block));
+            used.trusts_replaced_blocks = !rules.has(Change::LookUpOutcomes);
         } else if rules.has(Change::SkipUsedNumbers) {
             used.highest = UnverifiedNumbers::on(disks).highest;
         }
@@ -69,13 +72,18 @@ impl UsedNumbers {
         let stored = self.blocks.values().flat_map(|block| {
             let transactions = block.body().transactions.iter();
             let same_number = transactions.filter(|transaction| transaction.id == request.id);
-            same_number.map(|transaction| (block.height(), *transaction))
+            same_number.map(move |transaction| (block, *transaction))
         });
         let stored: Vec<_> = stored.collect();
 
-        // A snapshot has the outcome of a number, but not the transfer that it belongs to.
+        // A snapshot has the outcome of a number, but not the transfer that it belongs to. A
+        // block at that index shows the transfer if it is of the snapshot's term. One of an earlier
+        // term may have been overwritten (paper §5.3).
         let is_compacted = |snapshot: &Checkpoint| match snapshot.ledger.seen(request.id) {
-            Seen::Recorded { height, .. } => stored.iter().all(|(index, _)| *index != height),
+            Seen::Recorded { height, .. } => !stored.iter().any(|(block, _)| {
+                block.height() == height
+                    && (block.term() == snapshot.block.term() || self.trusts_replaced_blocks)
+            }),
             Seen::Fresh | Seen::Forgotten { .. } => false,
         };
         self.has_hidden_block

@@ -144,7 +144,7 @@ fn answer(seq: u64, verdict: &Verdict, payer: &str) -> String {
             format!("#{seq} is {refusal} (more than the bank holds, so it needs no block)")
         }
         Verdict::Invalid { reason } => format!("#{seq} is {refusal} ({reason})"),
-        Verdict::Stale { .. } => format!("the outcome of #{seq} is unknown; check the statement"),
+        Verdict::Stale { .. } => format!("the outcome of #{seq} is unknown; check the balance"),
         Verdict::Busy => "too busy, please try again".to_owned(),
     }
 }

@@ -112,7 +112,7 @@ impl fmt::Display for Verdict {
                 Ok(())
             }
             Self::Invalid { reason } => write!(f, "refused: {reason}"),
-            Self::Stale { .. } => f.write_str("the outcome is unknown; check the statement"),
+            Self::Stale { .. } => f.write_str("the outcome is unknown; check the balance"),
             Self::Busy => f.write_str("busy, try again later"),
         }
     }

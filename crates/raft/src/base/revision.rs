@@ -112,6 +112,9 @@ pub enum Change {
     /// With the rule `opening-block` off, a leader still opens its term if a change of members
     /// waits for that.
     OpenTermForChange,
+    /// A client looks for a request from its record in the applied blocks before it calls the
+    /// outcome unknown. It does not trust a block that a snapshot may have overruled.
+    LookUpOutcomes,
 }
 
 impl Change {
@@ -145,7 +148,9 @@ impl Change {
             | Self::BoundedStop
             | Self::CompareRecordedRequests
             | Self::IgnoreLaggingPreVote => Revision(6),
-            Self::CompactByLogLength | Self::OpenTermForChange => Revision(7),
+            Self::CompactByLogLength | Self::OpenTermForChange | Self::LookUpOutcomes => {
+                Revision(7)
+            }
         }
     }
 }

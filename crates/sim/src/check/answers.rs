@@ -16,7 +16,7 @@ use super::Property::{AcknowledgedStays, ExactlyOnce, NoPhantoms};
 use super::committed::Committed;
 use super::replica::{Log, Replica};
 use super::violations::Violations;
-use raftbank_bank::bank::{Operation, Outcome, Reply, RequestId, Verdict};
+use raftbank_bank::bank::{Operation, Outcome, Reply, Request, RequestId, Transaction, Verdict};
 use raftbank_bank::base::{AccountId, Index, Map, ServerId, Set};
 use raftbank_bank::chain::Block;
 
@@ -30,11 +30,13 @@ pub(super) struct Answers {
     reused: Set<RequestId>,
     /// The unanswered requests that come from the clients' records.
     pub recorded: Map<RequestId, RecordedRequest>,
+    /// Whether the clients of this revision look those requests up in the applied blocks.
+    pub are_looked_up: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct RecordedRequest {
-    pub operation: Operation,
+    pub request: Request,
     /// Whether these checkers saw a reply for its number before the reload.
     pub was_answered: bool,
 }
@@ -56,6 +58,31 @@ impl Answers {
         }
     }
 
+    /// Checks that the outcome of a request from a record is unknown only if none of these servers
+    /// still has the applied block with that transfer.
+    pub fn called_unknown<'a>(
+        &self,
+        violations: &mut Violations,
+        id: RequestId,
+        intact: impl Iterator<Item = &'a Replica>,
+    ) {
+        let recorded = self.recorded.get(&id).filter(|_| self.are_looked_up);
+        let Some(asked) =
+            recorded.and_then(|recorded| Transaction::from_request(&recorded.request))
+        else {
+            return;
+        };
+        for Replica { id: server, log, applied, .. } in intact {
+            let mut entries = (log.base().0..=applied.0).filter_map(|height| log.at(Index(height)));
+            let is_known = entries.any(|entry| entry.block.body().transactions.contains(&asked));
+            violations.check_request(AcknowledgedStays, id, !is_known, || {
+                format!(
+                    "the outcome of {id} was called unknown, but {server} has its committed block"
+                )
+            });
+        }
+    }
+
     /// Checks a reply that a client has received. `asked` is the original operation, if known.
     pub fn answered(
         &mut self,
@@ -66,7 +93,7 @@ impl Answers {
     ) {
         // The reply must be about this request, and not about another one with the same id.
         let is_reused = self.reused.remove(&id);
-        let recorded = self.recorded.remove(&id).map(|request| request.operation);
+        let recorded = self.recorded.remove(&id).map(|recorded| recorded.request.operation);
         if let Some(asked) = recorded.or(asked) {
             let mismatch = mismatch(committed, id, asked, is_reused, verdict);
             violations.check_request(AcknowledgedStays, id, mismatch.is_none(), || {
@@ -87,6 +114,7 @@ impl Answers {
             }
             Verdict::Stale { .. } => {
                 // A client with only its record may be unable to tell whose outcome its number has.
+                // `called_unknown` has checked that.
                 let asked = asked.filter(|_| recorded.is_none());
                 violations.check(AcknowledgedStays, is_used(committed, id, asked), || {
                     format!(

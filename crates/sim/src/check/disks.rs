@@ -77,6 +77,10 @@ impl Disks {
         }
     }
 
+    pub fn is_damaged(&self, server: ServerId) -> bool {
+        self.damaged.contains(&server)
+    }
+
     /// Returns the blocks on a server's disk, if the disk is known.
     pub fn copies(&self, server: ServerId) -> Option<Copies> {
         let disk = self.disks.get(&server)?;

@@ -107,8 +107,8 @@ use lies::Tricks;
 use matching::LogEntries;
 use members::MemberRequests;
 use phantom_reads::PhantomReads;
-use raftbank_bank::bank::{Ledger, Request};
-use raftbank_bank::base::{Hash, Index, Map, Membership, ServerId, Term};
+use raftbank_bank::bank::{Ledger, Request, Verdict};
+use raftbank_bank::base::{Change, Hash, Index, Map, Membership, Rules, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client;
 use raftbank_bank::server::Fact;
@@ -193,11 +193,13 @@ impl Checkers {
 
     /// Tells the checkers of the unanswered requests in the clients' records, at the start of a run.
     /// No event shows what they ask for, and a reply may come before they are sent again.
-    pub(crate) fn take_up(&mut self, requests: impl Iterator<Item = Request>) {
-        let recorded = requests.map(|Request { id, operation, .. }| {
-            (id, RecordedRequest { operation, was_answered: self.live.has_answered(id) })
+    pub(crate) fn take_up(&mut self, requests: impl Iterator<Item = Request>, rules: Rules) {
+        let recorded = requests.map(|request| {
+            let was_answered = self.live.has_answered(request.id);
+            (request.id, RecordedRequest { request, was_answered })
         });
         self.answers.recorded = recorded.collect();
+        self.answers.are_looked_up = rules.has(Change::LookUpOutcomes);
     }
 
     /// Checks the next event.
@@ -382,6 +384,11 @@ impl Checkers {
             client::Event::Resent { id, .. } if self.answers.is_repeated(*id) => {}
             client::Event::Resent { id, .. } => self.live.resent(*id),
             client::Event::Answered { id, verdict, .. } => {
+                if let Verdict::Stale { .. } = verdict {
+                    let up = self.replicas.values().filter(|replica| replica.role != Role::Down);
+                    let intact = up.filter(|replica| !self.disks.is_damaged(replica.id));
+                    self.answers.called_unknown(&mut self.violations, *id, intact);
+                }
                 let is_repeated = self.answers.is_repeated(*id);
                 let asked = (*id, self.live.asked(*id));
                 self.answers.answered(&mut self.violations, &self.committed, asked, *verdict);

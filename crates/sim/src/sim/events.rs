@@ -141,8 +141,11 @@ impl World {
                     return;
                 };
                 let now = self.schedule.now;
-                let node = self.client_node(client);
-                node.client.receive(server, *reply, now);
+                let node = self.clients.get_mut(&client).expect("the client is one of the world's");
+                node.client.receive_or_look_up(server, *reply, now, |request| {
+                    let mut servers = self.nodes.values().filter_map(Node::server);
+                    servers.find_map(|server| server.look_up(request))
+                });
                 node.keep_receipt(reply.id, receipt.as_ref());
                 self.after_client(client, Some(cause));
             }

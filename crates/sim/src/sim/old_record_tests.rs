@@ -4,7 +4,7 @@ use super::{Action, Config, Disks, Simulation};
 use crate::action::parse_action;
 use crate::check::Property;
 use raftbank_bank::bank::{Operation, Request, RequestId, Verdict};
-use raftbank_bank::base::{AccountId, ClientId, Index, Revision, Rule, ServerId, Span};
+use raftbank_bank::base::{AccountId, ClientId, Index, Revision, Rule, Rules, ServerId, Span};
 use raftbank_bank::client::{MAX_SEQ, Saved, Status};
 use raftbank_bank::disk::record;
 
@@ -38,6 +38,8 @@ fn verdicts(bank: &Simulation) -> Vec<Verdict> {
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Paid {
     InBlock,
+    /// In a block, and her next payment has let the bank forget its number.
+    Forgotten,
     InSnapshot,
     OnlyOnLeader,
 }
@@ -47,6 +49,9 @@ fn disks_with(paid: Paid) -> Disks {
     act(&mut bank, &["nudge S1"]);
     let crashes: &[&str] = if paid == Paid::OnlyOnLeader { &["crash S2", "crash S3"] } else { &[] };
     act(&mut bank, &[crashes, &["Alice: transfer Bob 10 via S1"]].concat());
+    if paid == Paid::Forgotten {
+        act(&mut bank, &["Alice: transfer Bob 1", "Bob: transfer Alice 1"]);
+    }
     if paid == Paid::InSnapshot {
         act(&mut bank, &["Bob: transfer Carol 1"]);
         act(&mut bank, &["snapshot S1", "snapshot S2", "snapshot S3"]);
@@ -83,6 +88,8 @@ fn a_recorded_request_gets_an_outcome_only_if_a_block_shows_that_it_is_its_own()
     for (paid, amount, is_known) in [
         (Paid::InBlock, 10, true),
         (Paid::InBlock, 50, false),
+        (Paid::Forgotten, 10, true),
+        (Paid::Forgotten, 50, false),
         (Paid::OnlyOnLeader, 10, true),
         (Paid::OnlyOnLeader, 50, false),
         (Paid::InSnapshot, 10, false),
@@ -106,6 +113,56 @@ fn the_checkers_catch_the_outcome_of_another_request_in_revision_5() {
     let violation = bank.checkers().violations().next().unwrap();
     assert_eq!(violation.property, Property::AcknowledgedStays);
     assert!(violation.what.contains("asked to pay Bob 50"), "{violation}");
+}
+
+#[test]
+fn the_checkers_catch_an_unknown_outcome_that_a_block_has() {
+    let mut bank = open(with_unanswered(disks_with(Paid::Forgotten), 10), Revision(6));
+    let mut current = bank.checkers().clone();
+    current.take_up(bank.world().unanswered_requests(), Rules::ALL_ON);
+    let start = bank.trace().last_id();
+    act(&mut bank, &["nudge S1"]);
+    assert!(bank.checkers().is_clean(), "a run of revision 6 keeps its result");
+
+    bank.trace().after(start).for_each(|event| current.observe(event));
+    let violation = current.violations().next().unwrap();
+    assert!(violation.what.contains("Alice #1 was called unknown"), "{violation}");
+}
+
+/// Returns disks with two blocks 3 that use Alice's first number. That of S1 pays 50, and is not
+/// committed. That of the others pays 10.
+fn disks_with_rival_blocks(last_actions: &[&str]) -> Disks {
+    let mut bank = open(Disks::default(), Revision::CURRENT);
+    act(&mut bank, &["nudge S1"]);
+    let mut others = open(bank.world().disks(), Revision::CURRENT);
+    for line in ["crash S2", "crash S3", "Carol: transfer Bob 1 via S1"] {
+        bank.act(parse_action(line).unwrap()).unwrap();
+    }
+    bank.run_until(bank.world().now() + Span::ms(100));
+    act(&mut bank, &["Alice: transfer Bob 50 via S1"]);
+
+    act(&mut others, &["crash S1", "nudge S2"]);
+    act(&mut others, &["Alice: transfer Bob 10 via S2"]);
+    act(&mut others, &["Bob: transfer Carol 1 via S2"]);
+    act(&mut others, last_actions);
+    let mut disks = others.world().disks();
+    disks.servers.extend(bank.world().disks().servers.into_iter().take(1));
+    disks
+}
+
+#[test]
+fn an_overwritten_block_decides_no_outcome_except_in_revision_6() {
+    let snapshots: &[&str] = &["snapshot S2", "snapshot S3"];
+    for (last_actions, amount, is_paid) in [(&[][..], 10, true), (snapshots, 50, false)] {
+        let disks = with_unanswered(disks_with_rival_blocks(last_actions), amount);
+        for (revision, expected) in [(Revision(6), !is_paid), (Revision::CURRENT, is_paid)] {
+            let mut bank = open(disks.clone(), revision);
+            act(&mut bank, &["nudge S2"]);
+            let is_committed = verdicts(&bank)[0] == Verdict::Committed { height: Index(3) };
+            assert_eq!(is_committed, expected, "{amount} on revision {revision}");
+            assert_goes_on(&mut bank, 89);
+        }
+    }
 }
 
 #[test]

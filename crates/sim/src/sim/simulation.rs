@@ -46,7 +46,7 @@ impl Simulation {
             let damaged = servers.filter(|server| server.raft().is_abstaining());
             checkers.allow_damage(damaged.map(Server::id), world.repair_orders());
         }
-        checkers.take_up(world.unanswered_requests());
+        checkers.take_up(world.unanswered_requests(), world.config().rules);
         let trace = Trace::new(TRACE_CAPACITY);
         let initial_disks = Arc::new(disks);
         let metrics = Metrics::default();

@@ -167,7 +167,8 @@ impl SwarmRun {
     fn start_with(&mut self, witness: Option<Box<Checkers>>) {
         self.witness = witness;
         if let Some(witness) = &mut self.witness {
-            witness.take_up(self.simulation.world().unanswered_requests());
+            let world = self.simulation.world();
+            witness.take_up(world.unanswered_requests(), world.config().rules);
         }
         self.observe_events();
     }

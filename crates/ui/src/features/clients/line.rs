@@ -2,7 +2,7 @@
 
 use super::Account;
 use crate::model::tamper::TamperedCopy;
-use crate::model::workspace::requests::{CHECK_STATEMENT, OUTCOME_UNKNOWN, RequestStatus};
+use crate::model::workspace::requests::{CHECK_BALANCE, OUTCOME_UNKNOWN, RequestStatus};
 use crate::widgets::Glyph;
 use raftbank_bank::bank::{Operation, Verdict};
 use raftbank_bank::base::{Index, ServerId};
@@ -158,7 +158,7 @@ impl fmt::Display for Line {
                 write!(f, "{}: refused, {reason}", request(operation))
             }
             Self::Unknown(operation) => {
-                write!(f, "{}: unknown, {CHECK_STATEMENT}", request(operation))
+                write!(f, "{}: unknown, {CHECK_BALANCE}", request(operation))
             }
             Self::Balance(balance, index) => write!(f, "was told {balance} at block {index}"),
         }

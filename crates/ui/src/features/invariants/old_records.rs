@@ -82,8 +82,27 @@ fn another_payment_with_the_same_number_is_not_shown_as_the_request() {
 
 #[test]
 fn a_payment_whose_outcome_is_forgotten_is_not_called_refused() {
+    let actions = [
+        "Alice: transfer Carol 50",
+        "Alice: transfer Bob 1",
+        "snapshot S1",
+        "snapshot S2",
+        "snapshot S3",
+    ];
+    assert_ends_unknown(
+        &mut with_old_record(&actions),
+        &["refused", "nothing happened", "the statement"],
+    );
+}
+
+#[test]
+fn a_forgotten_outcome_is_found_in_its_block() {
     let mut simulation = with_old_record(&["Alice: transfer Carol 50", "Alice: transfer Bob 1"]);
-    assert_ends_unknown(&mut simulation, &["refused", "nothing happened"]);
+    run_ms(&mut simulation, 2000);
+    assert_eq!(pending(simulation.world()), 0);
+    for text in descriptions(&simulation) {
+        assert!(!text.contains("unknown") && !text.contains("refused"), "{text}");
+    }
     let statement = Account::of(&simulation, alice()).statement().expect("an account");
     assert!(statement.rows[0].has_link);
     assert_eq!(statement.rows[0].balance, 50);

@@ -5,7 +5,7 @@
 
 use super::{Row, RowState};
 use crate::model::queries::{is_refused_in, refusals};
-use crate::model::workspace::requests::CHECK_STATEMENT;
+use crate::model::workspace::requests::CHECK_BALANCE;
 use crate::text::prose::holders;
 use raftbank_bank::bank::{Operation, Outcome, Verdict};
 use raftbank_bank::base::{ClientId, Index, ServerId};
@@ -182,7 +182,7 @@ impl Builder<'_> {
             };
             self.rows.push(noted(RowState::Done, delivered(client), balance));
             if matches!(verdict, Verdict::Stale { .. }) {
-                self.rows.push(noted(RowState::Done, "Outcome unknown", CHECK_STATEMENT));
+                self.rows.push(noted(RowState::Done, "Outcome unknown", CHECK_BALANCE));
             }
             return;
         }

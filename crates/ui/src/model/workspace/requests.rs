@@ -12,7 +12,7 @@ use raftbank_why::Leg;
 
 /// The words for [`Verdict::Stale`], and the advice that goes with them.
 pub(crate) const OUTCOME_UNKNOWN: &str = "outcome unknown";
-pub(crate) const CHECK_STATEMENT: &str = "check the statement";
+pub(crate) const CHECK_BALANCE: &str = "check the balance";
 
 /// The state of a request, as far as its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -138,7 +138,7 @@ fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
         ),
         (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
         (Verdict::Stale { .. }, _) => {
-            format!("The outcome of {what} is unknown. Check the statement before paying again.")
+            format!("The outcome of {what} is unknown. Check the balance before paying again.")
         }
         _ => format!("{what} was answered."),
     }
