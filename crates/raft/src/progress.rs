@@ -134,6 +134,13 @@ impl Progress {
         self.match_index
     }
 
+    /// Returns whether an acknowledgement has named exactly this uncommitted index. That is known
+    /// only if the servers sign.
+    #[doc(hidden)]
+    pub fn has_named(&self, index: Index) -> bool {
+        self.named.contains(&index)
+    }
+
     /// Returns the next index to send.
     pub fn next_index(&self) -> Index {
         self.next_index

@@ -5,6 +5,7 @@
 //! A block is an entry of Raft's log, and its *height* is its index. `context.leader()` is the
 //! leader of the highest term among the servers that are up, so it may be stale.
 
+use super::commit_prospect::is_within_reach;
 use super::context::{ExplainContext, is_quorum};
 use super::facts::BlockFact;
 use super::leader::{self, lacks_quorum, remedies};
@@ -268,7 +269,9 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     };
 
     // A missing quorum comes first. The voters that it already names are not listed again.
-    let mut reasons: Vec<Reason> = lacks_quorum(context, leader).into_iter().collect();
+    let can_commit = context.view.can_commit(id) || is_within_reach(context, id, height);
+    let mut reasons: Vec<Reason> =
+        lacks_quorum(context, leader).filter(|_| !can_commit).into_iter().collect();
     if !is_counted {
         let found =
             reasons.iter().flat_map(|reason| &reason.because).map(|reason| reason.text.clone());
@@ -279,7 +282,7 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     if is_of_earlier_term {
         reasons.push(waits_for_own_term(context, leader, block, is_counted));
     }
-    reasons.extend(awaits_signatures.then(|| signed_commit::awaited(context, leader)));
+    reasons.extend(awaits_signatures.then(|| signed_commit::awaited(context, leader, height)));
     reasons.extend(extension::opening_block(context, height, block.term(), block.body()));
     let later = context.latest_term();
     if later > term {
@@ -291,7 +294,7 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
 
     // A leader that can commit needs no remedy, only time.
     let answer = Answer::new(headline, claim(block, have)).because(reasons);
-    if context.view.can_commit(id) {
+    if can_commit {
         return answer;
     }
     answer.with_remedies(remedies(context, members, &Set::from([id])))

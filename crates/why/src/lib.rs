@@ -48,6 +48,7 @@
 mod answer;
 mod attempts;
 mod block;
+mod commit_prospect;
 mod committed;
 mod context;
 mod damage;

@@ -88,8 +88,11 @@ pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) ->
     if is_listed || is_leader(server) || (knows && raft.role() != Role::Follower) {
         let awareness =
             if knows { "knows it, but has not stepped down" } else { "does not know it" };
-        let headline =
-            format!("{id} was removed from the cluster, and {awareness}. {}", answer.headline);
+        let mut headline = format!("{id} was removed from the cluster, and {awareness}.");
+        // A removed follower only waits, whatever its own membership says.
+        if raft.role() != Role::Follower {
+            headline += &format!(" {}", answer.headline);
+        }
         let reasons = [removal].into_iter().chain(answer.reasons).collect();
         return Answer { headline, reasons, ..answer };
     }

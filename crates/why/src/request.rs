@@ -4,6 +4,7 @@
 //! that: a server that cannot reach a majority, the failed attempts, and the client's next retry. A
 //! request is a *transfer* of money, which enters a block, or a balance check, which is only read.
 
+use super::commit_prospect::is_within_reach;
 use super::context::ExplainContext;
 use super::facts::RequestFact;
 use super::request_history::RequestHistory;
@@ -134,6 +135,7 @@ fn stuck(history: &RequestHistory<'_>, stage: Stage) -> Option<(ServerId, Reason
     let holders = match stage {
         // A follower needs no majority of its own for a read, only a leader that has one.
         Stage::Reading(at) if read::reaches_able_leader(context, at) => Vec::new(),
+        Stage::InLog(at, height) if is_within_reach(context, at, height) => Vec::new(),
         Stage::Held(at)
         | Stage::InLine(at)
         | Stage::Mining(at, _)

@@ -5,8 +5,7 @@
 
 use super::Reason;
 use super::context::ExplainContext;
-use super::replication::missing;
-use raftbank_bank::base::{Change, Index, Rule, Rules};
+use raftbank_bank::base::{Change, Index, Rule, Rules, ServerId};
 use raftbank_bank::server::Server;
 use raftbank_view::Tally;
 
@@ -28,17 +27,33 @@ pub fn awaits_signatures(rules: Rules, leader: &Server, index: Index) -> bool {
         && Tally::of(raft.membership(), has_acknowledged).is_quorum()
 }
 
-/// States the rule, and what keeps each voter from signing the leader's last block.
-pub fn awaited(context: &ExplainContext<'_>, leader: &Server) -> Reason {
-    let last = leader.tip();
-    let members = leader.raft().membership();
-    let voters = members.all().filter(|voter| members.is_voter(*voter));
+/// States the rule, and whom the leader asks for the signatures that commit its block at `height`.
+pub fn awaited(context: &ExplainContext<'_>, leader: &Server, height: Index) -> Reason {
+    let id = leader.id();
+    let raft = leader.raft();
+    let rules = context.world.config().rules;
+
+    // The leader asks about the highest block that a quorum has acknowledged.
+    let later = (height.0..=raft.last_index().0).map(Index);
+    let index =
+        later.rev().find(|index| awaits_signatures(rules, leader, *index)).unwrap_or(height);
+    let is_asked = |voter: &ServerId| {
+        let progress = raft.progress(*voter).filter(|_| raft.membership().is_voter(*voter));
+        progress
+            .is_some_and(|progress| progress.match_index() > index && !progress.has_named(index))
+    };
+    let questions = raft.membership().all().filter(is_asked).map(|voter| {
+        Reason::new(format!(
+            "{voter} has signed a later block. With each heartbeat, {id} asks it to sign block \
+             {index} too."
+        ))
+        .because(context.unreachable(id, voter))
+    });
     Reason::new(format!(
         "An acknowledgement has a signature only for its last block. A majority's signatures on \
-         block {}, the leader's last, commit all blocks up to it.",
-        last.height()
+         block {index} commit all blocks up to it."
     ))
-    .because(voters.filter_map(|voter| missing(context, leader, voter, last)))
+    .because(questions)
 }
 
 /// Says that the block at `index` was committed by the signatures on a later one, if it was.

@@ -24,7 +24,19 @@ impl ServerStatus {
 
     /// Describes the server's activity, leaving out any impairment.
     pub fn activity_sentence(&self) -> String {
-        self.activity.sentence(self.id, self.tally.as_ref())
+        let id = self.id;
+        match (&self.activity, self.member) {
+            // Its own log still lists it, but a leader sends blocks only to members.
+            (
+                Activity::Follower {
+                    leader,
+                    link: LeaderLink::UpToDate | LeaderLink::Behind { .. } | LeaderLink::Connected,
+                    ..
+                },
+                MemberKind::NonMember,
+            ) => format!("{id} still follows {leader}, but is no longer a member."),
+            (activity, _) => activity.sentence(id, self.tally.as_ref()),
+        }
     }
 
     /// Names the server's outage or impairment in a word or two, if it has one.
