@@ -1,4 +1,4 @@
-//! CheckQuorum and leader stickiness (dissertation §6.2 and §4.2.3).
+//! CheckQuorum and leader stickiness (dissertation §6.2 and §4.2.3; stickiness also in paper §6).
 //!
 //! A leader without a quorum can commit nothing and only keeps clients waiting, so it steps down
 //! when no quorum has replied within the maximum election timeout. In turn, a voter that has heard

@@ -7,7 +7,7 @@ use super::committed::first_applied;
 use super::context::{ExplainContext, is_leader};
 use super::facts::ServerFact;
 use super::{Answer, Reason};
-use raftbank_bank::base::{Index, ServerId};
+use raftbank_bank::base::{Index, Rule, ServerId};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::Role;
 use raftbank_sim::sim::Fitness;
@@ -93,7 +93,11 @@ pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) ->
         if raft.role() != Role::Follower {
             headline += &format!(" {}", answer.headline);
         }
-        let reasons = [removal].into_iter().chain(answer.reasons).collect();
+        let reasons = [removal]
+            .into_iter()
+            .chain(disruption(context, server))
+            .chain(answer.reasons)
+            .collect();
         return Answer { headline, reasons, ..answer };
     }
     // A server that knows that its removal is committed cannot campaign, so it has no timer.
@@ -105,4 +109,16 @@ pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) ->
     };
     let other_reasons = if is_silent { Vec::new() } else { answer.reasons };
     Answer::new(headline, answer.claim).because([removal]).because(other_reasons)
+}
+
+/// Names the paper's guard against a removed server, if this one campaigns without being held back.
+fn disruption(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
+    let is_unguarded = !context.is_on(Rule::CheckQuorum) && !context.is_on(Rule::PreVote);
+    (is_unguarded && server.raft().election_timer().is_some()).then(|| {
+        Reason::new(
+            "Its vote requests can depose a leader, as in Figure 2. The paper's §6 prevents that: a \
+             server that has just heard from its leader ignores them. Here that rule is part of \
+             check-quorum, which is off.",
+        )
+    })
 }

@@ -175,7 +175,7 @@ impl Rule {
                 "check-quorum",
                 "A leader that a majority no longer answers steps down, and a server that hears \
                  its leader votes for nobody else.",
-                "Raft dissertation, §6.2 and §4.2.3",
+                "Raft paper, §6; dissertation, §6.2 and §4.2.3",
             ],
             Self::OpeningBlock => [
                 "opening-block",

@@ -81,7 +81,7 @@ impl ExtensionFact<'_> {
                 "made",
                 voter,
                 " refuse: a server that knows a working leader supports no candidate \
-                 (dissertation §4.2.3).",
+                 (§6; dissertation §4.2.3).",
             )
             .citing([arrival]),
             Self::OpensTerm { height, term } => Reason::new(format!(

@@ -118,7 +118,10 @@ fn automatic_view(Automatic { load, chaos }: Automatic, send: &Callback<Command>
 fn rules_view(rules: Rules, other_raft: &Preset, send: &Callback<Command>) -> Html {
     let off: Vec<Rule> = missing(rules).collect();
     let headline = match off.as_slice() {
-        [] if rules.are_as_in_paper() => "This is Raft as in the paper.".to_owned(),
+        [] if rules.are_as_in_paper() => {
+            "This is Raft as in the paper's Figure 2, without §6's guard against removed servers."
+                .to_owned()
+        }
         [] => "Switch a rule off, and see what it is for.".to_owned(),
         [one] => format!("One rule is off. {}", risk(*one)),
         several => format!("{} rules are off. Any invariant may be violated now.", several.len()),

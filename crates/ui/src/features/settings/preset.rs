@@ -27,7 +27,7 @@ impl Preset {
         let (name, summary, rules) = if current.rules.are_as_in_paper() {
             ("Raft with extensions", "a new bank with pre-vote and check-quorum", all_on)
         } else {
-            let summary = "a new bank without pre-vote and check-quorum";
+            let summary = "a new bank as in Figure 2, without pre-vote and check-quorum";
             ("Raft as in the paper", summary, all_on.without_extensions())
         };
         let command = Command::ResetWith(Box::new(Config { rules, ..current.clone() }));
