@@ -111,6 +111,31 @@ fn a_bank_that_was_saved_in_a_stall_goes_on_when_it_is_opened() {
 }
 
 #[test]
+fn a_stalled_bank_with_an_unreadable_disk_goes_on_after_a_repair_and_another_reload() {
+    let stalled = on_revision_5("honest_leader_is_refused");
+    let server = stalled.world().leader().unwrap();
+    let mut config = stalled.world().config().clone();
+    config.rules.revision = Revision::CURRENT;
+    let visit = |disks, repair: Option<Action>| {
+        let mut bank = Simulation::new(config.clone(), stalled.world().seed(), disks).unwrap();
+        for action in repair.into_iter().chain([Action::Nudge { server }]) {
+            bank.act(action).unwrap();
+        }
+        bank.run_until(bank.world().now() + Span::secs(3));
+        bank
+    };
+    let mut disks = stalled.world().disks();
+    disks.servers.get_mut(&server).unwrap().insert("junk".into(), "x".into());
+    let repaired = visit(disks, Some(Action::repair(server)));
+    assert!(has_refusal(&repaired));
+
+    let reloaded = visit(repaired.world().disks(), None);
+    assert!(!has_refusal(&reloaded));
+    assert!(reloaded.world().clients().all(|client| client.unanswered() == 0));
+    assert!(reloaded.checkers().committed().height() > repaired.checkers().committed().height());
+}
+
+#[test]
 fn without_opening_blocks_a_new_leader_finishes_a_change_of_members() {
     const REQUESTED: &str = "";
     const APPENDED: &str = "run until S2 has 2 and S3 has 2";

@@ -10,7 +10,7 @@ mod sentences;
 
 use raftbank::bank::RequestId;
 use raftbank::base::random::stream;
-use raftbank::base::{Hash, Index, Membership, Rule, Rules, ServerId, Set};
+use raftbank::base::{Hash, Index, Membership, Rule, Rules, ServerId, Set, Span};
 use raftbank::client::Status;
 use raftbank::disk::layout::ServerKey;
 use raftbank::raft::Role;
@@ -301,6 +301,26 @@ fn useless_remedy(world: &World, remedy: &Remedy) -> Option<String> {
         }),
     };
     (!helps).then(|| "it does not help".to_owned())
+}
+
+#[test]
+fn an_unknown_outcome_comes_with_what_the_snapshot_knows_and_advice() {
+    let text = "# Snapshots replace the block of a payment whose reply is lost.\n\
+                cluster servers=1 leader=S1 difficulty=0\n\
+                cut S1 -> Alice\n\
+                Alice: transfer Bob 10\nrun 100ms\n\
+                Carol: transfer Alice 3\nrun 100ms\n\
+                snapshot S1\nrun 100ms\n";
+    let (_, before) = play_exactly(&Scenario::parse(text).unwrap()).unwrap();
+    let world = before.world();
+    let mut bank = Simulation::new(world.config().clone(), world.seed(), world.disks()).unwrap();
+    bank.run_until(bank.world().now() + Span::secs(3));
+
+    let said = answer(bank.world(), bank.trace(), &"Alice #1".parse().unwrap()).to_string();
+    assert!(said.contains("the outcome is unknown; check the balance"), "{said}");
+    assert!(said.contains("Block 2 had a payment with this number"), "{said}");
+    assert!(!said.contains("statement"), "{said}");
+    assert!(bank.checkers().is_clean());
 }
 
 /// In a long session the trace discards old events, and answers must say so.
