@@ -1,15 +1,8 @@
-//! A server's saved state as readable JSON: its term, its vote and its transactions come first.
-//!
-//! The summary is copied from the stored text, not from the running server, so it also shows what a
-//! user has edited.
+//! The inspector's summary of a server's saved state.
 
-use super::json::{Json, unquoted};
-use raftbank_bank::base::ServerId;
-use raftbank_bank::disk::layout::{ServerKey, server_prefix};
-use raftbank_sim::sim::{World, disk_file};
-
-/// The line width of a downloaded file.
-const FILE_WIDTH: usize = 100;
+use raftbank_bank::disk::layout::ServerKey;
+pub(crate) use raftbank_engine::saved_state::file;
+use raftbank_engine::saved_state::summary;
 
 /// The number of transactions that the inspector's summary lists.
 const TRANSACTIONS_SHOWN: usize = 3;
@@ -24,108 +17,11 @@ pub struct SavedState {
 }
 
 impl SavedState {
-    /// Summarises a disk's `keys`. It reads blocks, newest first, only until it has enough
-    /// transactions.
-    pub(super) fn of(mut keys: Vec<ServerKey>, read: impl Fn(ServerKey) -> String) -> Self {
-        keys.sort_by_key(|key| std::cmp::Reverse(*key));
-        let mut summary = Summary::default();
-        for key in keys {
-            // One transaction more than is shown tells whether there are older ones.
-            if key == ServerKey::State || summary.transactions.len() <= TRANSACTIONS_SHOWN {
-                summary.prepend(key, &Json::parse(&read(key)).unwrap_or_else(Json::null));
-            }
-        }
-        let omitted = summary.transactions.len().saturating_sub(TRANSACTIONS_SHOWN);
-        summary.transactions.drain(..omitted);
-        Self { json: Json::Object(summary.fields()).indented(FILE_WIDTH), has_more: omitted > 0 }
+    /// Summarises a disk's `keys`.
+    pub(super) fn of(keys: Vec<ServerKey>, read: impl Fn(ServerKey) -> String) -> Self {
+        let (json, has_more) = summary(keys, read, TRANSACTIONS_SHOWN);
+        Self { json, has_more }
     }
-}
-
-/// Formats a server's disk for download: the summary, followed by every field of [`disk_file`].
-pub(crate) fn file(world: &World, server: ServerId, disk: Vec<(String, String)>) -> String {
-    let text = disk_file(world, disk);
-    let Some(Json::Object(mut records)) = Json::parse(&text) else { return text };
-    let prefix = server_prefix(server);
-    let key_of = |name: &str| unquoted(name).strip_prefix(&prefix)?.parse::<ServerKey>().ok();
-    // The server's own records come first, in the order of their keys.
-    records.sort_by_key(|(name, _)| (key_of(name).is_none(), key_of(name)));
-
-    // The summary is built from the end, as the inspector's is.
-    let mut summary = Summary::default();
-    for (name, record) in records.iter().rev() {
-        if let Some(key) = key_of(name) {
-            summary.prepend(key, record);
-        }
-    }
-    let mut fields = summary.fields();
-    fields.extend(records.into_iter().map(|(name, record)| (name, record.content_first())));
-    Json::Object(fields).indented(FILE_WIDTH) + "\n"
-}
-
-/// The term, the vote and the transactions that a disk's records state.
-#[derive(Default)]
-struct Summary {
-    term_and_vote: Option<(Json, Json)>,
-    transactions: Vec<Json>,
-    /// The keys whose records lack what the summary needs.
-    unreadable: Vec<Json>,
-}
-
-impl Summary {
-    /// Adds a record that precedes all those added so far.
-    fn prepend(&mut self, key: ServerKey, record: &Json) {
-        let is_readable = match key {
-            ServerKey::State => {
-                self.term_and_vote = term_and_vote(record);
-                self.term_and_vote.is_some()
-            }
-            ServerKey::Block(index) => {
-                let found = transactions(index.0, record);
-                let is_well_formed = found.is_some();
-                self.transactions.splice(..0, found.unwrap_or_default());
-                is_well_formed
-            }
-            // The summary takes nothing from a snapshot, or from an unfinished replacement of the
-            // log's tail.
-            ServerKey::Snapshot | ServerKey::Change => true,
-        };
-        if !is_readable {
-            self.unreadable.insert(0, Json::string(&key.to_string()));
-        }
-    }
-
-    fn fields(self) -> Vec<(String, Json)> {
-        let (term, vote) = self.term_and_vote.unwrap_or((Json::null(), Json::null()));
-        let mut fields = vec![
-            Json::field("term", term),
-            Json::field("vote", vote),
-            Json::field("transactions", Json::Array(self.transactions)),
-        ];
-        if !self.unreadable.is_empty() {
-            fields.push(Json::field("unreadable", Json::Array(self.unreadable)));
-        }
-        fields
-    }
-}
-
-fn term_and_vote(state: &Json) -> Option<(Json, Json)> {
-    let value = state.get("value")?;
-    Some((value.get("term")?.clone(), value.get("vote")?.clone()))
-}
-
-/// Lists a block's transactions, each with its outcome. Returns `None` if the block is malformed.
-fn transactions(index: u64, block: &Json) -> Option<Vec<Json>> {
-    let outcomes = block.get("outcomes")?.items()?;
-    let transaction = |(position, stored): (usize, &Json)| {
-        Some(Json::Object(vec![
-            Json::field("block", Json::Text(index.to_string())),
-            Json::field("from", stored.get("id")?.get("client")?.clone()),
-            Json::field("to", stored.get("to")?.clone()),
-            Json::field("amount", stored.get("amount")?.clone()),
-            Json::field("outcome", outcomes.get(position)?.clone()),
-        ]))
-    };
-    block.get("transactions")?.items()?.iter().enumerate().map(transaction).collect()
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -134,8 +30,9 @@ mod tests {
     use crate::features::inspector::Inspector;
     use crate::model::selection::{Selection, UiState};
     use crate::testing::{act, new_simulation, run_ms};
-    use raftbank_bank::base::{Rule, Rules};
-    use raftbank_sim::sim::{Config, Simulation, chain_of_file};
+    use raftbank_bank::base::{Rule, Rules, ServerId};
+    use raftbank_bank::disk::layout::server_prefix;
+    use raftbank_sim::sim::{Config, Simulation, World, chain_of_file, disk_file};
     use serde_json::{Value, json};
 
     /// Returns a bank with a block for each payment of 1 to 11, and one for an overdraft.
