@@ -24,6 +24,8 @@ pub(crate) struct ImportedRun {
 pub(crate) enum Origin {
     Link,
     File,
+    /// A file of payments. It has no faults, so those in its run are the visitor's.
+    Payments,
     /// A lesson's run, repeated under other rules or left to the visitor.
     Lesson,
     /// Logs set up in the Log lab, the tool for exam questions.
@@ -53,6 +55,7 @@ impl ImportedRun {
         match self.origin {
             Origin::Link => "A shared run",
             Origin::File => "A run from a file",
+            Origin::Payments => "A file of payments",
             Origin::Lesson => "A lesson",
             Origin::Lab => "Log lab",
             Origin::Bug => "The run before the bug",

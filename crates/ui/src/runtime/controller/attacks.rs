@@ -7,6 +7,7 @@ use crate::features::attacks::{Attacker, Ending, Extent, Guide, Kind, Panel, Pla
 use crate::features::lesson::tour;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::announce;
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
@@ -21,7 +22,7 @@ impl Controller {
     pub(super) fn begin_next_attack(&mut self) {
         self.finish_seek();
         let is_busy = self.session.run.attacks.is_preparing() || !self.may_attack();
-        if is_busy || self.attacker() != Some(Attacker::Visitor) {
+        if is_busy || !self.is_guided() {
             return;
         }
 
@@ -83,10 +84,10 @@ impl Controller {
         let run = &mut self.session.run;
         let sandbox = run.kind.sandbox();
         run.attacks.update(&run.branches, attacker, sandbox);
-        if attacker == Attacker::Unknown {
+        if !self.is_guided() {
             return;
         }
-        let results = run.attacks.results(sandbox);
+        let results = self.session.run.attacks.results(sandbox);
         let is_in_sandbox = sandbox.is_some();
         let own = self.session.own_bank();
         let left_at = is_in_sandbox.then(|| own.branches.live().history().tip().world().turn());
@@ -187,7 +188,7 @@ impl Controller {
     pub(super) fn attacks_panel(&self, extent: Extent) -> Option<Rc<Panel>> {
         let attacker = self.attacker()?;
         let panel = self.session.run.attacks.panel(attacker)?;
-        let has_next = attacker == Attacker::Visitor && extent != Extent::NewestRow;
+        let has_next = self.is_guided() && extent != Extent::NewestRow;
         Some(Rc::new(Panel { extent, guide: has_next.then(|| self.guide()), ..panel }))
     }
 
@@ -216,12 +217,19 @@ impl Controller {
         self.session.run.kind.sandbox()
     }
 
+    /// Whether *Next* leads through the run that is shown.
+    fn is_guided(&self) -> bool {
+        self.attacker().is_some()
+            && matches!(self.session.run.kind, RunKind::Own | RunKind::Sandbox(_))
+    }
+
     /// Returns the person whose attacks are listed. Returns `None` in a lesson and in Compare, which
     /// report on their faults themselves, and in an embed, which has no room.
     fn attacker(&self) -> Option<Attacker> {
         match self.session.run.kind {
             _ if self.screen.display == Display::Embed => None,
             RunKind::Lesson(_) | RunKind::Compare(..) => None,
+            RunKind::Imported(ref run) if run.origin == Origin::Payments => Some(Attacker::Visitor),
             RunKind::Imported(_) => Some(Attacker::Unknown),
             RunKind::Own | RunKind::Sandbox(_) => Some(Attacker::Visitor),
         }

@@ -88,7 +88,7 @@ impl Controller {
             PaymentLoad::Recording { replay, caption } => {
                 let run = ImportedRun {
                     caption: Some(caption.into()),
-                    ..ImportedRun::new(Origin::File, Some("Payments"))
+                    ..ImportedRun::new(Origin::Payments, None)
                 };
                 self.show_imported(replay.into_history(), RunKind::Imported(run));
                 self.play(true);

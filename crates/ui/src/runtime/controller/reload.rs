@@ -13,6 +13,8 @@ pub(crate) enum SavedScreen {
     Run(String),
     /// A run that was started from the Log lab, as JSON.
     LabRun(String),
+    /// A run that began with a file of payments, as JSON.
+    Payments(String),
     /// Compare's copy of the user's own bank, as JSON.
     OwnCopy(String),
     /// A scenario's text, and the current step.
@@ -42,6 +44,7 @@ impl Controller {
             RunKind::Imported(imported) | RunKind::Compare(imported, _) => {
                 let run = self.run_for_export().to_json();
                 match imported.origin {
+                    Origin::Payments => SavedScreen::Payments(run),
                     Origin::Lab => SavedScreen::LabRun(run),
                     Origin::OwnCopy => SavedScreen::OwnCopy(run),
                     _ => SavedScreen::Run(run),

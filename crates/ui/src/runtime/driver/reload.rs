@@ -106,6 +106,7 @@ pub(crate) fn restore(runtime: &Runtime) {
     };
     match saved {
         SavedScreen::Run(run) => reopen(runtime, &run, Origin::File),
+        SavedScreen::Payments(run) => reopen(runtime, &run, Origin::Payments),
         SavedScreen::OwnCopy(run) => reopen(runtime, &run, Origin::OwnCopy),
         SavedScreen::Sandbox => {
             runtime.with(|driver| {

@@ -44,6 +44,7 @@ fn a_server_that_is_cut_off_keeps_the_files_balances_until_the_heal() {
     tab.press("Pay Bob 10");
     tab.settle();
     tab.wait(2);
+    assert!(tab.view().sidebar.contains("You cut off S3"));
     let old = [Differs { own: 30, bank: 20 }, Differs { own: 65, bank: 75 }, Same(55)];
     assert_menu(&tab, "as of block 4; the bank is at 5", &old);
     let servers = tab.world().config().server_ids();

@@ -116,6 +116,7 @@ impl Tab {
         self.controller.skip_to_first_election();
         match saved {
             Some(SavedScreen::Run(run)) => self.import(&run, Origin::File),
+            Some(SavedScreen::Payments(run)) => self.import(&run, Origin::Payments),
             Some(SavedScreen::LabRun(run)) => self.import(&run, Origin::Lab),
             Some(SavedScreen::OwnCopy(run)) => self.import(&run, Origin::OwnCopy),
             Some(SavedScreen::Tour(text, step, run)) => {
