@@ -5,6 +5,7 @@
 //! sentence on what it shows.
 
 use super::statement::LONGEST_RUN;
+use raftbank_bank::bank::history;
 use raftbank_bank::base::{Rule, Time};
 use raftbank_sim::sim::run::OPEN_END;
 use raftbank_sim::sim::{Config, Run, RunError, Simulation};
@@ -134,11 +135,12 @@ fn opening(config: &Config, seed: u64) -> String {
     for (account, balance) in opening_exceptions {
         add(format!("{account}={balance}"));
     }
-    if !history.trim().is_empty() {
+    // A history that cannot be read fails the replay, which reports it.
+    let payments = history::parse(history).unwrap_or_default();
+    if !payments.is_empty() {
         // A setting is one word, so commas stand for spaces and semicolons for line breaks.
-        let lines = history.lines().map(|line| line.split('#').next().unwrap_or_default());
-        let words = lines.map(|line| line.split_whitespace().collect::<Vec<_>>().join(","));
-        let payments: Vec<String> = words.filter(|payment| !payment.is_empty()).collect();
+        let payments: Vec<_> =
+            payments.iter().map(|payment| payment.to_string().replace(' ', ",")).collect();
         add(format!("history={}", payments.join(";")));
     }
     if let Some(quota) = disk_quota {

@@ -30,7 +30,7 @@ fn unusual() -> Config {
         clients: 4,
         opening_balance: 41,
         opening_exceptions: [(AccountId::new(2).unwrap(), 7)].into(),
-        history: "Alice Bob 4\n\n  Bob  Carol 1 # and more".to_owned(),
+        history: "to;from;amount\nBob;Alice;4\n\n  (C,  B, 1) # and more".to_owned(),
         difficulty: 3,
         attempts_per_second: 777,
         block_capacity: 5,
