@@ -14,11 +14,26 @@ fn play(scenario: &str) -> String {
 }
 
 #[test]
-fn the_scenario_in_the_help_pays() {
+fn the_files_in_the_help_pay() {
     let help = text(&raftbank(&["run", "--help"]).stdout);
-    let echoed = help.lines().filter(|line| line.starts_with("  echo "));
-    let lines: Vec<_> = echoed.filter_map(|line| line.split('"').nth(1)).collect();
-    assert!(play(&lines.join("\n")).contains("ok: Alice 90, Bob 110"));
+    for file in ["> payments.txt", "> pay.txt"] {
+        let echoed = help.lines().filter(|line| line.ends_with(file));
+        let lines: Vec<_> = echoed.filter_map(|line| line.split('"').nth(1)).collect();
+        assert!(play(&lines.join("\n")).contains("ok: Alice 90, Bob 110"));
+    }
+}
+
+#[test]
+fn a_file_of_payments_says_how_it_was_read_or_which_line_is_wrong() {
+    let printed = play("0 2 70\n0 1 70\n1 0 7");
+    for part in ["count from 0", "mines block 4", "refused", "ok: Alice 37, Bob 93, Carol 170"] {
+        assert!(printed.contains(part), "{printed}");
+    }
+
+    let output = with_input(&["run", "-"], b"A B 1\nB \x1b[2J");
+    assert_eq!((output.status.code(), text(&output.stdout).as_str()), (Some(1), ""));
+    let error = text(&output.stderr);
+    assert!(error.starts_with("stdin: line 2,") && !error.contains('\x1b'), "{error}");
 }
 
 #[test]

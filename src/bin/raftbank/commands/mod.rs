@@ -41,7 +41,7 @@ enum Command {
     Swarm(swarm::Arguments),
     /// Finds a short run that violates an invariant under the given settings.
     Search(search::Arguments),
-    /// Replays an exported run, or plays a scenario from a file or from the library.
+    /// Replays an exported run, or plays a scenario, a lesson or a file of payments.
     Run(run::Arguments),
     /// Grades the lessons and challenges that students have handed in as links.
     Grade(grade::Arguments),

@@ -24,9 +24,9 @@ const BAD_ARGUMENTS: u8 = 2;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// A run as the page exports it, a link to one, a file with a scenario, or a scenario of the
-    /// library by its name; '-' reads standard input. The link of a solved challenge is graded
-    /// again.
+    /// A run as the page exports it, a link to one, a file with a scenario or with lines of 'from to
+    /// amount', or a scenario of the library by its name; '-' reads standard input. The link of a
+    /// solved challenge is graded again.
     #[arg(value_name = "FILE or LINK", required_unless_present_any = ["list", "link"])]
     file: Option<String>,
     /// Prints every event with the state of its server, as lines of JSON.
@@ -172,6 +172,9 @@ fn play_run(
     };
     let (run, transcript) = &opened.runs[index];
     let quiet = arguments.is_quiet();
+    if let Some(introduction) = &opened.introduction {
+        print_line(introduction.clone(), quiet);
+    }
     if !quiet {
         transcript.iter().for_each(|line| outln!("{line}"));
     }

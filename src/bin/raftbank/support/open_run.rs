@@ -1,4 +1,4 @@
-//! Turns a run's file or a scenario into runs, and replays them.
+//! Turns a run's file, a scenario or a file of payments into runs, and replays them.
 //!
 //! A [`Run`] is a seed, settings and actions, which always replay to the same events. A
 //! [`Scenario`] is a script, and playing it yields a run for each cluster that it sets up. An
@@ -9,8 +9,9 @@ use super::source;
 use super::terminal::Progress;
 use raftbank::input::{Kind, Link};
 use raftbank::scenario::{Player, Preparation, Scenario, ScenarioError, Statement};
-use raftbank::sim::{Replay, Run, RunError, Simulation};
+use raftbank::sim::{Config, Replay, Run, RunError, Simulation};
 use raftbank::trace::EventId;
+use raftbank_engine::payment_file;
 use std::error::Error;
 
 /// Simulation steps between progress updates.
@@ -31,6 +32,8 @@ pub struct Opened {
     pub runs: Vec<(Run, Vec<String>)>,
     /// The first line of the run's scenario text, which says what it shows.
     pub claim: String,
+    /// A line that says how a file of payments was read.
+    pub introduction: Option<String>,
     /// True for a run that was saved, false for a scenario.
     pub is_stored: bool,
     /// True for a scenario with steps or a goal. Its link holds its text instead of its run.
@@ -44,8 +47,12 @@ pub struct Opened {
 impl Opened {
     /// Reads a run, or plays a scenario. `text` is the content of the argument `file`.
     pub fn of(file: &str, text: &str) -> Result<Self, Box<dyn Error>> {
+        if payment_file::is_payment_file(text) {
+            let opened = play_scenario(payment_file::translate(text, Config::default())?)?;
+            return Ok(Self { introduction: Some(opened.claim.clone()), ..opened });
+        }
         if Kind::of(text) != Kind::Run {
-            return Ok(play_scenario(text)?);
+            return Ok(play_scenario(Scenario::parse(text)?)?);
         }
         let origin = if is_link(file) { "a link".to_owned() } else { source::name(file) };
         let claim = format!("The run of {origin}.");
@@ -54,13 +61,20 @@ impl Opened {
 
     pub fn stored(run: Run, claim: String) -> Self {
         let runs = vec![(run, Vec::new())];
-        Self { runs, claim, is_stored: true, is_lesson: false, engine_note: None, failure: None }
+        Self {
+            runs,
+            claim,
+            introduction: None,
+            is_stored: true,
+            is_lesson: false,
+            engine_note: None,
+            failure: None,
+        }
     }
 }
 
 /// Plays a scenario as far as it goes.
-fn play_scenario(text: &str) -> Result<Opened, ScenarioError> {
-    let scenario = Scenario::parse(text)?;
+fn play_scenario(scenario: Scenario) -> Result<Opened, ScenarioError> {
     let is_lesson = scenario
         .statements()
         .any(|(_, statement)| matches!(statement, Statement::Step(_) | Statement::Goal(_)));
@@ -87,7 +101,15 @@ fn play_scenario(text: &str) -> Result<Opened, ScenarioError> {
     if runs.is_empty() {
         return Err(failure.expect("a scenario that was read sets up a cluster, or fails to"));
     }
-    Ok(Opened { runs, claim, is_stored: false, is_lesson, engine_note, failure })
+    Ok(Opened {
+        runs,
+        claim,
+        introduction: None,
+        is_stored: false,
+        is_lesson,
+        engine_note,
+        failure,
+    })
 }
 
 /// A function that prints the events after an id, and returns the last id.

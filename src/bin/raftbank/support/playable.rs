@@ -9,6 +9,7 @@ use raftbank::input::{Fragment, Kind, Link, LinkOptions};
 use raftbank::nakamoto::Example;
 use raftbank::scenario::library;
 use raftbank::sim::run::link::{self, LinkError};
+use raftbank_engine::payment_file::is_payment_file;
 
 #[derive(Debug, thiserror::Error)]
 pub enum PlayableError {
@@ -30,7 +31,7 @@ pub enum PlayableError {
     Bank,
     #[error(
         "it begins with '{0}'. A run begins with '{{', and a scenario with 'cluster', 'title' or a \
-         '#' comment"
+         '#' comment. A file of payments has lines like 'Alice Bob 10'"
     )]
     Unknown(String),
     #[error("it is an exercise of the Log lab: open it with 'raftbank lab'")]
@@ -87,7 +88,7 @@ pub fn read_file_or_link(argument: &str) -> Result<(String, LinkOptions), Playab
         Kind::Link(link) => Ok((follow(link)?, LinkOptions::find(&text))),
         Kind::Excerpt | Kind::Disk => Err(PlayableError::Evidence),
         Kind::Bank => Err(PlayableError::Bank),
-        Kind::Unknown => {
+        Kind::Unknown if !is_payment_file(&text) => {
             let first = text.trim().lines().next().unwrap_or_default();
             Err(without_run(first).unwrap_or_else(|| PlayableError::Unknown(quote(first))))
         }
