@@ -25,13 +25,13 @@ pub enum PaymentFileError {
 
 /// Whether a text is meant as a list of payments, and not as another of Raftbank's files.
 pub fn is_payment_file(text: &str) -> bool {
-    let sets_up_cluster = |line: &str| {
-        line.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("cluster"))
-    };
+    // A scenario's `expect Alice 100` has the shape of a payment.
+    let is_statement =
+        |line: &str| matches!(line.split_whitespace().next(), Some("cluster" | "expect" | "run"));
     // A list may begin with a comment, as a scenario does, or with a brace, as JSON does.
     history::is_list(text)
         && match Kind::of(text) {
-            Kind::Unknown | Kind::Scenario => !text.lines().any(sets_up_cluster),
+            Kind::Unknown | Kind::Scenario => !text.lines().any(is_statement),
             Kind::Run => !text.contains(':'),
             _ => false,
         }

@@ -46,7 +46,7 @@ fn a_wrong_file_is_recognised_and_its_error_names_the_cause() {
 fn other_files_are_not_taken_for_payments() {
     let others = [
         "cluster\nexpect Alice 100",
-        "# No cluster.\nAlice: transfer Bob 10",
+        "# No cluster.\nAlice: transfer Bob 10\nexpect Bob 110",
         "{\n\"terms\": [\n1, 2, 3\n]}",
         "1 became follower at term 0",
         "Dear class,\nsee you on Monday.",

@@ -134,6 +134,7 @@ fn numbers_count_from_zero_only_if_an_account_is_zero() {
 fn a_header_is_skipped_and_orders_the_columns() {
     for text in [
         "from,to,amount\n1,2,3",
+        "(S, R, amt)\n1,2,3",
         "von;an;Betrag\n1;2;3",
         "Exported on 2 May\n\nSender,Receiver,Amount ($)\n1,2,3",
         "To account,From account,Amount\n2,1,3",
@@ -150,7 +151,9 @@ fn a_wrong_first_line_is_not_taken_for_a_header() {
         let error = parse(&format!("{first}\nA B 1")).expect_err(first);
         assert!(matches!(error, HistoryError::Line { number: 1, .. }), "{first}: {error}");
     }
-    assert!(parse("rubbish").is_err());
+    for alone in ["rubbish", "from:A to:B amount:5"] {
+        assert!(parse(alone).is_err(), "{alone}");
+    }
 }
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -87,12 +87,16 @@ impl Row<'_> {
     }
 
     fn may_be_header(&self) -> bool {
-        self.words[0].len() > 1 && !self.words.iter().any(|word| is_name(word) || is_number(word))
+        // A single letter is an account, except in a header such as `S, R, amt`.
+        let ends_with_name = self.words.last().is_some_and(|word| Column::named(word).is_some());
+        (self.words[0].len() > 1 || ends_with_name)
+            && !self.words.iter().any(|word| is_name(word) || is_number(word))
     }
 
     /// Returns the order of the columns, if the row is a header that names at least two of them.
     fn order(&self) -> Option<[Column; 3]> {
-        if !self.may_be_header() {
+        // A row such as `from:A to:B amount:5` has the names, but is meant as a payment.
+        if !self.may_be_header() || self.words.last()?.ends_with(char::is_numeric) {
             return None;
         }
         // Further words belong to a column's name, as in "From account".
@@ -117,7 +121,7 @@ impl Column {
     /// Recognises a word of a header, such as `Sender` or `from_id`.
     fn named(word: &str) -> Option<Self> {
         let word = word.to_lowercase();
-        word.split(|letter: char| !letter.is_alphabetic()).find_map(|part| match part {
+        word.split(['_', '-', '.', ':']).find_map(|part| match part {
             "from" | "sender" | "payer" | "source" | "src" => Some(Self::From),
             "to" | "receiver" | "recipient" | "payee" | "destination" | "dest" | "dst" => {
                 Some(Self::To)
