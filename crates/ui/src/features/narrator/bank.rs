@@ -71,6 +71,7 @@ impl BankState {
         };
         state.link_to_alarm(input);
         match input.kind {
+            RunKind::Imported(run) if input.looks_back => state.title = title_of(run, input),
             _ if input.looks_back => {}
             // A sandbox has a title and a way back of its own.
             RunKind::Own | RunKind::Sandbox(_) => {}
@@ -108,9 +109,7 @@ impl BankState {
 
     /// Names an imported run, and offers to leave it or to keep it.
     fn introduce(&mut self, run: &ImportedRun, input: &NarrationInput) {
-        let origin = run.title();
-        let text = run.name.as_ref().map_or(origin.to_owned(), |name| format!("{origin}: {name}"));
-        self.title = Title { tone: Tone::Name, text, exit: input.exit() };
+        self.title = title_of(run, input);
         let warning = run.warning.clone().map(|warning| ("Careful.", warning));
         self.remark = warning.or(run.caption.clone().map(|caption| ("", caption)));
 
@@ -128,6 +127,12 @@ impl BankState {
             Footer::new("Your own bank is unchanged. This tab can’t save this run.", vec![])
         };
     }
+}
+
+fn title_of(run: &ImportedRun, input: &NarrationInput) -> Title {
+    let origin = run.title();
+    let text = run.name.as_ref().map_or(origin.to_owned(), |name| format!("{origin}: {name}"));
+    Title { tone: Tone::Name, text, exit: input.exit() }
 }
 
 impl Why {
