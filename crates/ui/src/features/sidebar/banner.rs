@@ -269,7 +269,7 @@ impl Banner {
                 "Part of its link may be missing, or it has another name now.".into(),
             ),
             Self::NotOpened { why } => {
-                ("A shared run", "This can’t be opened. Your bank hasn’t changed.", why.clone())
+                ("A file or a link", "This can’t be opened. Your bank hasn’t changed.", why.clone())
             }
         })
     }
