@@ -50,6 +50,7 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
 /// A course's demonstration: a file's payments are mined, and a server that is cut off shows the old
 /// balances until the network heals.
 pub async fn a_file_plays_and_a_server_falls_behind(page: &Page) {
+    page.client_card("Bob, 100").appears().await;
     page.drop_file("0 1 30\n2 9 12").await;
     page.sidebar().shows("Line 2").await;
     page.drop_file("0 1 30\n2 1 12").await;
@@ -69,8 +70,8 @@ pub async fn a_file_plays_and_a_server_falls_behind(page: &Page) {
     }
     page.find("menuitem", "Inspect").click().await;
     page.region("Inspector").group("Balances on S3").shows("bank: 152").await;
-    let copies = page.open_card("Bob").await.list("Bob’s balance on each server");
-    copies.shows("142").await;
+    page.open_card("Bob").await;
+    page.find("list", "Bob’s balance on each server").shows("142").await;
 
     page.action("Heal").click().await;
     page.server("S3").click().await;
