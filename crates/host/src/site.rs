@@ -25,6 +25,16 @@ pub const NO_WORKER: (&str, &str) = (
      addEventListener('activate', () => registration.unregister());\n",
 );
 
+/// The address of the manual, in a site that has one.
+const MANUAL: &str = "/manual/";
+
+/// The answer for the manual's addresses in any other site. Rendering the manual needs mdBook, which
+/// `cargo install` and `cargo xtask serve` do without.
+const NO_MANUAL: &str = "This build of Raftbank has the page, but not the manual.\n\n\
+    In the source, the manual begins at docs/README.md.\n\
+    In a clone, 'cargo xtask build' renders it as dist/manual/index.html.\n\
+    In a release's archive, it is site/manual/index.html.\n";
+
 /// Compressing a larger file would delay the start by seconds.
 const MAX_COMPRESSED_BYTES: usize = 16 << 20;
 
@@ -93,7 +103,7 @@ impl Site {
             return (head.status(StatusCode::METHOD_NOT_ALLOWED), Bytes::new());
         }
         let Some((name, file)) = self.find(request.uri().path()) else {
-            return (head.status(StatusCode::NOT_FOUND), Bytes::new());
+            return self.answer_missing(request.uri().path(), head);
         };
 
         // Each encoding has its own ETag, so the encoding is chosen before the cache is consulted.
@@ -108,6 +118,20 @@ impl Site {
             head = head.header(header::CONTENT_ENCODING, "gzip");
         }
         (head.header(header::CONTENT_TYPE, mime_type(&name)), bytes)
+    }
+
+    /// Answers a request that names no file. Whoever looks for the manual is led to it.
+    fn answer_missing(&self, path: &str, head: Builder) -> (Builder, Bytes) {
+        let lacks_slash = MANUAL.strip_suffix('/') == Some(path);
+        if (lacks_slash || path.starts_with(MANUAL)) && self.find(MANUAL).is_none() {
+            let head = head.header(header::CONTENT_TYPE, "text/plain; charset=utf-8");
+            (head.status(StatusCode::NOT_FOUND), NO_MANUAL.into())
+        } else if lacks_slash {
+            // The manual's relative links need the slash.
+            (head.status(StatusCode::FOUND).header(header::LOCATION, MANUAL), Bytes::new())
+        } else {
+            (head.status(StatusCode::NOT_FOUND), Bytes::new())
+        }
     }
 
     fn find(&self, path: &str) -> Option<(PathBuf, File)> {

@@ -57,6 +57,29 @@ fn only_files_inside_the_folder_are_served() {
 }
 
 #[test]
+fn a_site_without_the_manual_says_where_it_is() {
+    let folder = tempfile::tempdir().unwrap();
+    for site in [Site::memory([("index.html", "page")]), Site::folder(folder.path())] {
+        let server = Server::local(site).unwrap();
+        for path in ["/manual", "/manual/", "/manual/?search=term", "/manual/docs/teacher.html"] {
+            let (head, body) = request(&server, &format!("GET {path}"), "gzip");
+            assert!(head.starts_with("HTTP/1.1 404") && head.contains("text/plain"), "{head}");
+            assert!(String::from_utf8(body).unwrap().contains("docs/README.md"), "{path}");
+        }
+        assert_eq!(request(&server, "GET /manuals", "gzip").1, b"");
+    }
+}
+
+#[test]
+fn a_site_with_the_manual_leads_to_it_and_never_denies_it() {
+    let server = Server::local(Site::memory([("manual/index.html", "manual")])).unwrap();
+    let (head, _) = request(&server, "GET /manual", "gzip");
+    assert!(head.starts_with("HTTP/1.1 302") && head.contains("location: /manual/\r"), "{head}");
+    let (head, body) = request(&server, "GET /manual/missing.html", "gzip");
+    assert!(head.starts_with("HTTP/1.1 404") && body.is_empty(), "{head}");
+}
+
+#[test]
 fn files_are_compressed_only_for_clients_that_accept_it() {
     let server = Server::local(Site::memory([("a.wasm", "old"), ("a.wasm", "code")])).unwrap();
     assert_eq!(request(&server, "GET /a.wasm", "br, gzip;q=0").1, b"code");
