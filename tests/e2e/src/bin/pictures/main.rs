@@ -22,6 +22,15 @@ const HIDE_PAUSE: &str = "
     sheet.replaceSync('.clock-note, .play-offer { display: none !important }');
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];";
 
+/// Script that pauses the race once Bob has four confirmations. It watches from within the page,
+/// because that state lasts only about a second.
+const PAUSE_RACE: &str = "return (async () => {
+      while (!document.body.innerText.includes('confirmations, and has 4')) {
+        await new Promise(requestAnimationFrame);
+      }
+      [...document.querySelectorAll('button.why')].find((button) => button.textContent === 'Pause').click();
+    })()";
+
 #[derive(Parser)]
 struct Arguments {
     /// The folder of the built page.
@@ -101,7 +110,11 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
 
 /// Takes the pictures of the lessons and the tools, which open from their addresses.
 async fn take_pictures_of_links(page: &Page) -> io::Result<()> {
-    save_link(page, "race=30&confirmations=5", "Run 1,000 attacks", "race").await?;
+    page.go_afresh(&format!("{}#race=30&confirmations=5", page.address())).await;
+    page.run(PAUSE_RACE, vec![]).await;
+    page.settle().await;
+    save("docs/images/race.png", page.screenshot().await)?;
+
     save_link(page, "lab=1.2.4-1.2-1.2-1-1.3", "restarted in term", "lab").await?;
 
     page.open_from_learn("Log viewer").await;
