@@ -177,7 +177,8 @@ fn the_registry_matches_the_files() {
 #[test]
 fn the_docs_link_only_to_existing_lessons() {
     let mut links = 0;
-    for link in include_str!("../../docs/teacher.md").split("#lesson=").skip(1) {
+    let pages = [include_str!("../../docs/teacher.md"), include_str!("../../docs/how-it-works.md")];
+    for link in pages.into_iter().flat_map(|page| page.split("#lesson=").skip(1)) {
         let lesson =
             link.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next();
         assert!(lesson.and_then(find).is_some(), "there is no lesson {lesson:?}");
