@@ -22,13 +22,20 @@ const HIDE_PAUSE: &str = "
     sheet.replaceSync('.clock-note, .play-offer { display: none !important }');
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];";
 
-/// Script that pauses the race once Bob has four confirmations. It watches from within the page,
-/// because that state lasts only about a second.
+/// Script that starts a race with a fixed seed, and pauses it once Bob has four confirmations. It
+/// watches from within the page, because that state is brief.
 const PAUSE_RACE: &str = "return (async () => {
-      while (!document.body.innerText.includes('confirmations, and has 4')) {
-        await new Promise(requestAnimationFrame);
-      }
-      [...document.querySelectorAll('button.why')].find((button) => button.textContent === 'Pause').click();
+      const until = async (pattern) => {
+        while (!pattern.test(document.body.innerText)) await new Promise(requestAnimationFrame);
+      };
+      const press = (label) =>
+        [...document.querySelectorAll('button')].find((button) => button.textContent === label).click();
+      await until(/Watch another/);
+      crypto.getRandomValues = (bytes) => bytes.fill(5);
+      press('Watch another');
+      await until(/Public branch: 0/);
+      await until(/Public branch: [4-9]/);
+      press('Pause');
     })()";
 
 #[derive(Parser)]
