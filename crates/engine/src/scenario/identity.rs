@@ -1,5 +1,5 @@
-//! Checks whether a challenge received as text (in a link or file) is really the course's challenge
-//! of the same name, or has been altered.
+//! Compares lessons that were received as text, in a link or a file: with the course's challenge of
+//! the same name, and with their own earlier wordings.
 
 use super::library::{Chapter, Entry};
 use super::{Scenario, Statement};
@@ -51,9 +51,7 @@ impl Scenario {
         let statements = self.statements().map(|(_, statement)| statement);
         let statements = statements.take_while(|statement| **statement != Solution);
         let of_part = statements.filter_map(|statement| match (part, statement) {
-            (Difference::Goal, Goal(goal)) => {
-                Some(Goal(Box::new(super::Goal { sentence: String::new(), ..(**goal).clone() })))
-            }
+            (Difference::Goal, Goal(_)) => without_wording(statement),
             (Difference::Settings, Cluster(_) | Seek(_))
             | (
                 Difference::Start,
@@ -65,11 +63,43 @@ impl Scenario {
         of_part.collect()
     }
 
+    /// Returns a digest that all wordings of a lesson share. It covers the runs, the steps, the
+    /// options' conditions in their order, and the challenge. Do not store it: it may change with
+    /// any release.
+    #[doc(hidden)]
+    pub fn outline(&self) -> Hash {
+        let statements = self.statements().map(|(_, statement)| statement);
+        let statements = statements.take_while(|statement| **statement != Statement::Solution);
+        let statements: Vec<_> = statements.filter_map(without_wording).collect();
+        // A view is no statement, but its settings can decide an answer.
+        let words = self.written_lines().map(|line| Vec::from_iter(line.split_whitespace()));
+        let views: Vec<_> = words.filter(|words| words.first() == Some(&"show")).collect();
+        Hash::of(format!("{statements:?} {views:?}").as_bytes())
+    }
+
     /// Returns a digest of the text, by which authors recognise their own challenge. Indentation
     /// and blank lines are ignored.
     pub fn fingerprint(&self) -> String {
         let lines = self.blocks.iter().flat_map(|block| &block.source).map(|line| line.trim());
         let text = lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n");
         Hash::of(text.as_bytes()).to_string().chars().take(FINGERPRINT_DIGITS).collect()
+    }
+}
+
+/// Returns the part of a statement that can affect a mark.
+fn without_wording(statement: &Statement) -> Option<Statement> {
+    use Statement::*;
+    match statement {
+        Title(_) | Spotlight(_) | Caption(_) | Because(_) | Know(_) | Hint(_) | Success(_)
+        | Expect(_) | Check | Why(_) => None,
+        Step(_) => Some(Step(String::new())),
+        Predict(_) => Some(Predict(String::new())),
+        Answer { condition, .. } => {
+            Some(Answer { text: String::new(), condition: condition.clone() })
+        }
+        Goal(goal) => {
+            Some(Goal(Box::new(super::Goal { sentence: String::new(), ..(**goal).clone() })))
+        }
+        other => Some(other.clone()),
     }
 }
