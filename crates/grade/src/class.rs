@@ -1,8 +1,9 @@
 //! The links of a class, which are graded in turns so that a costly one holds up no other.
 
 use crate::lessons::{Lessons, Pending};
+use crate::link_row::LinkRow;
 use crate::marking::Marking;
-use crate::merge::{self, LinkRow};
+use crate::merge;
 use crate::read::{self, Found};
 use crate::row::one_line;
 use crate::work::Link;
@@ -36,14 +37,19 @@ pub struct Class {
 impl Class {
     /// Finds the submissions in a list, in mail or in a form's export, and adds a row for each. One
     /// without a link gets a row that says so. `source` names the text, and nothing is graded yet.
+    /// If it is a path, the files of one student's folder become one submission.
     pub fn add(&mut self, source: &str, text: &str) {
         let reading = read::read(text);
         if reading.found.is_empty() {
             self.add_unreadable(source, "it is empty");
         }
         let first = self.links.len();
-        for (submission, Found { line, link, cells, has_one_author, .. }) in reading.found {
+        for (submission, Found { line, link, cells, has_one_author, is_quoted, .. }) in
+            reading.found
+        {
             let added = self.push(&format!("{source}:{line}"), link.map_err(|why| why.to_string()));
+            // Without a sender, there is nobody whom a quoted link could be mistaken for.
+            added.is_quoted = is_quoted && !cells.is_empty();
             added.row.cells = cells;
             added.submission = first + submission;
             added.has_one_author = has_one_author;
@@ -108,9 +114,7 @@ impl Class {
 
     /// Returns the rows in the order in which they were added, as far as they are graded.
     pub fn rows(&self) -> Vec<Row> {
-        let merged = merge::by_submission(&self.links);
-        let notes = repeats::notes(&merged);
-        merged.into_iter().zip(notes).map(|(merged, notes)| Row { notes, ..merged.row }).collect()
+        repeats::noted(&merge::by_submission(&self.links))
     }
 
     /// Returns the class's answers to each question, most often missed first. All rows with one
@@ -119,7 +123,7 @@ impl Class {
         questions::tally(&merge::by_submission(&self.links))
     }
 
-    /// Returns the rows as the terminal prints them.
+    /// Returns the rows as a table, with their sources first.
     pub fn table(&self) -> Table {
         sheet::table(&self.rows())
     }
@@ -132,9 +136,22 @@ impl Class {
         sheet::csv(&rows, has_homework || rows.iter().any(|row| row.lessons().len() > 1))
     }
 
-    /// Returns sentences about the lines that got no row.
+    /// Returns sentences about the lines, mails and files that got no row, and about reworded
+    /// lessons.
     pub fn remarks(&self) -> Vec<String> {
-        self.remarks.clone()
+        let mut remarks = self.remarks.clone();
+        for merged in merge::by_submission(&self.links) {
+            let owner = merged.row.folder.unwrap_or_default();
+            for Row { source, state, .. } in merged.set_aside {
+                if let State::Unreadable(why) = state {
+                    // The advice that may follow is for a student whose work is missing.
+                    let why = why.split(". ").next().unwrap_or_default();
+                    remarks.push(format!("{source} adds nothing to the row of {owner}: {why}."));
+                }
+            }
+        }
+        remarks.extend(repeats::wordings(self.links.iter().map(|link| &link.row)));
+        remarks
     }
 
     /// Lowers the limit on a job's cost, so that a test reaches it quickly.
@@ -153,13 +170,13 @@ impl Class {
             }
             Err(why) => State::Unreadable(one_line(why)),
         };
-        let source = one_line(source);
-        let row = Row { source, name: String::new(), cells: Vec::new(), notes: Vec::new(), state };
+        let row = Row::new(source, state);
         self.links.push(LinkRow {
             row,
             link: link.ok(),
             submission: position,
             has_one_author: true,
+            is_quoted: false,
         });
         &mut self.links[position]
     }

@@ -16,7 +16,8 @@ pub enum GradeError {
     #[error("it names no lesson. It was cut, or leads to another part of the page")]
     NoLesson,
     #[error(
-        "it has neither answers nor a solution. It was cut at an '&', or made in Share without a name"
+        "it is a lesson's address, with neither answers nor a solution. Ask for the whole link from \
+         'Hand in your answers'"
     )]
     NoWork,
     #[error(

@@ -43,6 +43,7 @@ enum Brought {
 /// A lesson from outside the course.
 struct Foreign {
     scenario: Scenario,
+    outline: Hash,
     difference: Option<Difference>,
     playing: BTreeMap<Revision, Box<Playing>>,
 }
@@ -217,7 +218,8 @@ impl Lessons {
                 return Ok(Brought::Course(entry));
             }
         }
-        Ok(Brought::Foreign(Foreign { scenario, difference, playing: BTreeMap::new() }))
+        let outline = scenario.outline();
+        Ok(Brought::Foreign(Foreign { scenario, outline, difference, playing: BTreeMap::new() }))
     }
 }
 
@@ -235,6 +237,7 @@ impl Foreign {
                 Ok(scenario) => place.insert(Box::new(Playing::foreign(
                     scenario,
                     text,
+                    self.outline,
                     self.difference,
                     cost_max,
                 ))),

@@ -3,16 +3,21 @@
 //! A link names or holds lessons, and carries a student's first answers and solutions, but no
 //! grade. The right answers come from playing each lesson, and a solution is replayed under its
 //! challenge's rules. A [`Class`] collects texts, and turns them into one [`Row`] for each
-//! *submission*, which is a message, a row of a form, a file, or a line of a list of links:
+//! *submission*, which is a student's folder, a message, a row of a form, a file, or a line of a list
+//! of links.
+//!
+//! **Each whole link in the input is in some row, and each file or mail is in a row or a remark.**
+//! Only [the system's own files](is_hidden) are passed over. `read::net` catches the links that a
+//! reader misses, and `tests::classes` checks the invariant on generated classes.
 //!
 //! | module | job |
 //! |---|---|
-//! | `archive`, `decode` | unpack a ZIP file; turn a file's bytes into text |
+//! | `archive`, `file`, `decode`, `mime` | unpack a ZIP file; turn a file's bytes into text |
 //! | `read` | finds the submissions and their links in mail, HTML and a form's export |
 //! | `code`, `work` | unpack a link |
 //! | `lessons`, `task`, `cost` | play each lesson and each distinct solution once, within a limit |
 //! | `marking`, `class` | grade one link; give the links their turns |
-//! | `merge`, `questions` | join the links of one student; count the class's answers |
+//! | `folders`, `merge`, `questions` | join the links of one student; count the class's answers |
 //! | `row`, `repeats`, `sheet` | word the results, as rows, a table and CSV |
 //!
 //! The crate has no clock and no I/O. The caller supplies the texts of the course's lessons, and
@@ -29,10 +34,14 @@ mod code;
 mod cost;
 mod decode;
 mod error;
+mod file;
+mod folders;
 mod legacy;
 mod lessons;
+mod link_row;
 mod marking;
 mod merge;
+mod mime;
 mod questions;
 mod read;
 mod repeats;
@@ -44,20 +53,25 @@ mod task;
 #[cfg(test)]
 mod tests;
 mod work;
+mod zip_directory;
 
 pub use archive::{FILES_MAX, TextFile, UNPACKED_BYTES_MAX, is_hidden, unpack};
 pub use class::Class;
 pub use decode::{DecodeError, decode, encoding_note};
 pub use error::GradeError;
+#[doc(hidden)]
+pub use file::{HEAD_BYTES, bytes_needed, read_needed};
 pub use questions::QuestionTally;
 pub use raftbank_engine::scenario::Mark;
 pub use raftbank_engine::scenario::library::Entry;
 #[doc(hidden)]
-pub use read::{hides_work, homework_json};
+pub use read::{count_links, hides_work, homework_json};
 #[cfg(not(target_arch = "wasm32"))]
 pub use review::{Review, review};
 pub use row::{GradedLesson, Row, State, Verdict};
 pub use sheet::Table;
+#[doc(hidden)]
+pub use sheet::overview;
 
 /// The limits of a grade, to be shown with every table.
 pub const CAVEAT: &str = "A link proves a solution, not who found it. Names and first answers are \

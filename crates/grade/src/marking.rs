@@ -114,7 +114,15 @@ impl Marking {
         };
         let quiz = task.quiz.clone();
         Ok((
-            GradedLesson { name, title, marks: quiz.marks(&answers), verdict, quiz, answers },
+            GradedLesson {
+                name,
+                title,
+                marks: quiz.marks(&answers),
+                verdict,
+                outline: task.outline,
+                quiz,
+                answers,
+            },
             cost,
         ))
     }
@@ -152,6 +160,7 @@ fn unreadable(name: String, title: String, why: &dyn Display) -> GradedLesson {
         title,
         marks: Vec::new(),
         verdict,
+        outline: None,
         quiz: Arc::default(),
         answers: Vec::new(),
     }

@@ -1,66 +1,95 @@
 //! Joins the links of one student: within a submission for its row, and across the class for the
 //! counts of answers. Where two links answer one question, the earlier answer counts.
 
+use crate::link_row::{LinkRow, Student};
+
+use crate::folders::{self, Folder};
 use crate::marking::unreadable_entry;
 use crate::work::Link;
 use crate::{GradedLesson, Row, State, Verdict};
-use raftbank_engine::scenario::HandIn;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The result of one link, or the place of a link that is missing.
-pub struct LinkRow {
-    /// The result, without the notes that compare it with others.
-    pub row: Row,
-    pub link: Option<Link>,
-    /// A number that the links of one submission share.
-    pub submission: usize,
-    pub has_one_author: bool,
-}
 
 /// A row of the table, and the links with work that it stands for.
 pub struct MergedRow<'a> {
     pub row: Row,
     pub links: BTreeSet<&'a Link>,
+    /// The files of its student's folder that have no work. They get a remark instead of a row.
+    pub set_aside: Vec<&'a Row>,
+    folder: Option<Folder<'a>>,
 }
 
-/// The author of a row, as far as its links can tell.
+/// The identity of a submission.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Student<'a> {
-    /// The name, without case and spacing.
-    Named(String),
-    Nameless(Option<&'a Link>),
-}
-
-impl<'a> Student<'a> {
-    fn of(row: &Row, link: Option<&'a Link>) -> Self {
-        match HandIn::comparable_name(&row.name) {
-            name if name.is_empty() => Self::Nameless(link),
-            name => Self::Named(name),
-        }
-    }
+enum Submission<'a> {
+    Folder(Folder<'a>),
+    /// See [`LinkRow::submission`].
+    Numbered(usize),
 }
 
 /// Returns a row for each submission. One with the work of several students is a list, in which
 /// each link keeps its row. So does each link of a submission that is still being graded.
 pub fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
-    let mut submissions: BTreeMap<usize, Vec<&LinkRow>> = BTreeMap::new();
-    for link in links {
-        submissions.entry(link.submission).or_default().push(link);
+    let folders = folders::of(links);
+    let mut submissions: BTreeMap<Submission, Vec<usize>> = BTreeMap::new();
+    for (position, (link, folder)) in links.iter().zip(&folders).enumerate() {
+        let submission = folder.map_or(Submission::Numbered(link.submission), Submission::Folder);
+        submissions.entry(submission).or_default().push(position);
     }
-    submissions.retain(|_, parts| is_of_one_student(parts));
 
-    let mut seen = BTreeSet::new();
-    let rows = links.iter().filter_map(|link| match submissions.get(&link.submission) {
-        Some(parts) => seen.insert(link.submission).then(|| merged_row(parts)),
-        None => Some(merged_row(&[link])),
-    });
-    rows.collect()
+    // Each row takes the place of its first link.
+    let mut rows = BTreeMap::new();
+    for mut positions in submissions.into_values() {
+        let folder = folders[positions[0]];
+        let mut set_aside =
+            if folder.is_some() { take_extras(&mut positions, links) } else { Vec::new() };
+        let parts: Vec<&LinkRow> = positions.iter().map(|position| &links[*position]).collect();
+        let links_per_row = if is_of_one_student(&parts, folder) { parts.len() } else { 1 };
+        let students = parts.iter().filter_map(|part| part.student());
+        let names: BTreeSet<_> =
+            students.filter(|student| matches!(student, Student::Named(_))).collect();
+        for (position, parts) in positions.into_iter().zip(parts.chunks(links_per_row)) {
+            let mut merged = merged_row(parts, folder, std::mem::take(&mut set_aside));
+            if names.len() > 1 && (folder.is_some() || !merged.row.cells.is_empty()) {
+                merged.row.add_note(
+                    "several names",
+                    "it came together with a link under another name".to_owned(),
+                );
+            }
+            rows.insert(position, merged);
+        }
+    }
+    rows.into_values().collect()
+}
+
+/// Removes a folder's files that have no work. If none has, one stays to say why.
+fn take_extras<'a>(positions: &mut Vec<usize>, links: &'a [LinkRow]) -> Vec<&'a Row> {
+    let most_telling = positions
+        .iter()
+        .copied()
+        .min_by_key(|position| (!links[*position].has_work(), links[*position].link.is_none()));
+    let extras = positions
+        .extract_if(.., |position| !links[*position].has_work() && Some(*position) != most_telling);
+    extras.map(|position| &links[position].row).collect()
 }
 
 /// Returns the positions of each student's graded rows.
 pub fn by_student(rows: &[MergedRow]) -> Vec<Vec<usize>> {
+    let students = by_name(rows).into_iter().flat_map(|named| {
+        let rows_per_student = if are_namesakes(&named, rows) { 1 } else { named.len() };
+        Vec::from_iter(named.chunks(rows_per_student).map(<[usize]>::to_vec))
+    });
+    students.collect()
+}
+
+/// Whether a course platform has two of these rows from different students.
+pub fn are_namesakes(positions: &[usize], rows: &[MergedRow]) -> bool {
+    folders::are_of_several_accounts(positions.iter().filter_map(|position| rows[*position].folder))
+}
+
+/// Returns the positions of the graded rows with each name.
+pub fn by_name(rows: &[MergedRow]) -> Vec<Vec<usize>> {
     let mut students: BTreeMap<Student, Vec<usize>> = BTreeMap::new();
-    for (position, MergedRow { row, links }) in rows.iter().enumerate() {
+    for (position, MergedRow { row, links, .. }) in rows.iter().enumerate() {
         if !row.lessons().is_empty() {
             students.entry(Student::of(row, links.first().copied())).or_default().push(position);
         }
@@ -70,39 +99,59 @@ pub fn by_student(rows: &[MergedRow]) -> Vec<Vec<usize>> {
 
 /// Returns the first of these rows that is graded, with the lessons of them all.
 pub fn joined(rows: &[&Row]) -> Row {
-    let first = rows.iter().find(|row| !row.lessons().is_empty()).filter(|_| rows.len() > 1);
+    let first = rows.iter().find(|row| !row.lessons().is_empty());
     let Some(&first) = first else { return rows[0].clone() };
-    let mut lessons = Vec::new();
+    let mut lessons: Vec<GradedLesson> = Vec::new();
+    let mut positions = BTreeMap::new();
     for row in rows {
         if let State::Unreadable(why) = &row.state {
-            add_lesson(&mut lessons, &unreadable_entry(None, why));
+            lessons.push(unreadable_entry(None, why));
         }
-        row.lessons().iter().for_each(|lesson| add_lesson(&mut lessons, lesson));
+        for lesson in row.lessons() {
+            let position =
+                lesson.is_read().then(|| *positions.entry(lesson.id()).or_insert(lessons.len()));
+            match position.and_then(|position| lessons.get_mut(position)) {
+                Some(known) => merge_lesson(known, lesson),
+                None => lessons.push(lesson.clone()),
+            }
+        }
     }
     lessons.sort_by_cached_key(GradedLesson::place);
     Row { state: State::Graded(lessons), ..first.clone() }
 }
 
-fn is_of_one_student(parts: &[&LinkRow]) -> bool {
+fn is_of_one_student(parts: &[&LinkRow], folder: Option<Folder>) -> bool {
     // An unreadable link has no name, and is taken for that of the submission's author.
-    let known = parts.iter().filter(|part| {
-        !part.has_one_author || !part.row.name.is_empty() || !part.row.lessons().is_empty()
+    let students = parts.iter().filter_map(|part| {
+        let may_be_anybodys = !part.has_one_author && folder.is_none();
+        part.student().or(may_be_anybodys.then_some(Student::Nameless(part.link.as_ref())))
     });
-    let students: BTreeSet<_> =
-        known.map(|part| Student::of(&part.row, part.link.as_ref())).collect();
-    students.len() <= 1 && parts.iter().all(|part| part.row.state != State::Waiting)
+    students.collect::<BTreeSet<_>>().len() <= 1
+        && parts.iter().all(|part| part.row.state != State::Waiting)
 }
 
-fn merged_row<'a>(parts: &[&'a LinkRow]) -> MergedRow<'a> {
+fn merged_row<'a>(
+    parts: &[&'a LinkRow],
+    folder: Option<Folder<'a>>,
+    mut set_aside: Vec<&'a Row>,
+) -> MergedRow<'a> {
     let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
+    let mut row = joined(&rows);
+    row.folder = folder.map(|folder| folder.owner.to_owned());
+    if let (State::Unreadable(_), Some(owner)) = (&row.state, &row.folder) {
+        if row.name.is_empty() {
+            row.name.clone_from(owner);
+        }
+        set_aside.extend(&rows[1..]);
+    }
+    if parts.iter().all(|part| part.is_quoted && part.has_work()) {
+        row.add_note("quoted link", "the mail only quotes this link".to_owned());
+    }
     let links = parts.iter().flat_map(|part| &part.link).filter(|link| link.has_work());
-    MergedRow { row: joined(&rows), links: links.collect() }
+    MergedRow { row, links: links.collect(), set_aside, folder }
 }
 
-fn add_lesson(lessons: &mut Vec<GradedLesson>, other: &GradedLesson) {
-    let is_same =
-        |known: &&mut GradedLesson| known.name == other.name && known.is_read() == other.is_read();
-    let Some(known) = lessons.iter_mut().find(is_same) else { return lessons.push(other.clone()) };
+fn merge_lesson(known: &mut GradedLesson, other: &GradedLesson) {
     if matches!((&known.verdict, &other.verdict), (Verdict::NotSolved(_), Verdict::Solved(_))) {
         known.verdict = other.verdict.clone();
     }

@@ -53,12 +53,8 @@ pub fn tally(rows: &[MergedRow]) -> Vec<QuestionTally> {
             for (step, answer) in lesson.quiz.steps.iter().zip(&lesson.answers) {
                 let Some(answer) = answer else { continue };
                 // In a teacher's lesson, the right option can differ between engine revisions.
-                let key = (
-                    course_order(&lesson.name),
-                    lesson.name.clone(),
-                    step.number,
-                    step.question.right,
-                );
+                let key =
+                    (course_order(&lesson.name), lesson.id(), step.number, step.question.right);
                 let tally = tallies.entry(key).or_insert_with(|| QuestionTally::new(lesson, step));
                 match answer.chosen {
                     Some(option) => tally.options[option].1 += 1,

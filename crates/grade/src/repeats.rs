@@ -1,35 +1,66 @@
-//! Notes the rows that repeat one another: identical links, and different links under one name.
+//! Notes what is repeated: identical links, different links under one name, and reworded lessons.
 
 use crate::Row;
 use crate::merge::{self, MergedRow};
+use crate::row::Totals;
 use crate::work::Link;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most other rows that a note names.
 const NAMED_MAX: usize = 3;
 
-/// Returns the notes of each row.
-pub fn notes(rows: &[MergedRow]) -> Vec<Vec<String>> {
-    let mut notes: Vec<Vec<String>> = same_links(rows).into_iter().map(Vec::from_iter).collect();
-    for student in merge::by_student(rows) {
+/// Returns the rows with their notes, and with the result that counts for a student who has several.
+pub fn noted(merged: &[MergedRow]) -> Vec<Row> {
+    let mut rows: Vec<Row> = merged.iter().map(|merged| merged.row.clone()).collect();
+    for (row, note) in rows.iter_mut().zip(same_links(merged)) {
+        if let Some(note) = note {
+            row.add_note("same link", note);
+        }
+    }
+    for named in merge::by_name(merged) {
         // The first row with a link stands for all its copies when names are compared.
         let mut seen = BTreeSet::new();
         let distinct: Vec<usize> =
-            student.iter().copied().filter(|row| seen.insert(&rows[*row].links)).collect();
+            named.iter().copied().filter(|row| seen.insert(&merged[*row].links)).collect();
         if distinct.len() == 1 {
             continue;
         }
-        let together =
-            merge::joined(&distinct.iter().map(|row| &rows[*row].row).collect::<Vec<&Row>>());
-        let result =
-            format!("together {}; core path: {}", together.summary(), together.core_path_summary());
-        for own in student {
+        let together = (!merge::are_namesakes(&named, merged))
+            .then(|| merge::joined(&Vec::from_iter(distinct.iter().map(|row| &merged[*row].row))));
+        let (short, result) = match &together {
+            Some(together) => {
+                let short = format!("together {}", together.summary());
+                let result = format!("{short}; core path: {}", together.core_path_summary());
+                (short, result)
+            }
+            None => (
+                "same name".to_owned(),
+                "each counts alone, since two accounts sent this name".to_owned(),
+            ),
+        };
+        for own in named {
             let others =
-                distinct.iter().copied().filter(|other| rows[*other].links != rows[own].links);
-            notes[own].push(format!("same name as {} ({result})", sources(others, rows)));
+                distinct.iter().copied().filter(|other| merged[*other].links != merged[own].links);
+            rows[own]
+                .add_note(&short, format!("same name as {} ({result})", sources(others, merged)));
+            rows[own].together = together.as_ref().map(|row| Totals::of(row.lessons()));
         }
     }
-    notes
+    rows
+}
+
+/// Returns a remark for each lesson that these rows have in several wordings.
+pub fn wordings<'a>(rows: impl Iterator<Item = &'a Row>) -> Vec<String> {
+    let mut names: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
+    for lesson in rows.flat_map(Row::lessons) {
+        if let Some(outline) = lesson.outline {
+            names.entry(outline).or_default().insert(&lesson.name);
+        }
+    }
+    let reworded = names.into_values().filter(|names| names.len() > 1).map(raftbank_text::list);
+    reworded
+        .map(|names| format!("{names} differ only in their wording, and count as one lesson."))
+        .collect()
 }
 
 fn same_links(rows: &[MergedRow]) -> Vec<Option<String>> {

@@ -1,7 +1,7 @@
 //! The result for one submission, and its wording.
 
 use crate::questions::Quiz;
-use raftbank_bank::base::Time;
+use raftbank_bank::base::{Hash, Time};
 use raftbank_engine::scenario::library::{LIBRARY, core_path};
 use raftbank_engine::scenario::{FirstAnswer, Mark};
 use raftbank_text::count;
@@ -17,13 +17,19 @@ const TEXT_MAX: usize = 500;
 pub struct Row {
     /// Its file and line, or its position among the arguments.
     pub source: String,
-    /// The name in the link. It is empty until the link has been read.
+    /// The name in the link. A row without a readable link has that of its student's folder, or none.
     pub name: String,
     /// The other cells of its row in a form, or a mail's sender, each as a heading and a value.
     pub cells: Vec<(String, String)>,
     /// Remarks that compare this row with others, such as "same link as links.txt:3".
     pub notes: Vec<String>,
     pub state: State,
+    /// The notes in a few words each, without paths.
+    pub(crate) short_notes: Vec<String>,
+    /// The name of the student's folder that it came from.
+    pub(crate) folder: Option<String>,
+    /// The totals of all the student's rows, if other rows have further links of theirs.
+    pub(crate) together: Option<Totals>,
 }
 
 /// The progress or the result of grading a row.
@@ -47,9 +53,18 @@ pub struct GradedLesson {
     /// A mark for each question.
     pub marks: Vec<Mark>,
     pub verdict: Verdict,
+    /// The digest that the wordings of a teacher's lesson share.
+    pub(crate) outline: Option<Hash>,
     pub(crate) quiz: Arc<Quiz>,
     /// The answer behind each mark.
     pub(crate) answers: Vec<Option<FirstAnswer>>,
+}
+
+/// The identity under which a lesson counts once.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum LessonId {
+    Name(String),
+    Outline(Hash),
 }
 
 /// The outcome of one lesson.
@@ -65,7 +80,7 @@ pub enum Verdict {
 }
 
 /// The sums over a link's lessons, without the unreadable ones.
-#[derive(Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Totals {
     pub right: usize,
     pub questions: usize,
@@ -74,6 +89,24 @@ pub(crate) struct Totals {
 }
 
 impl Row {
+    pub(crate) fn new(source: &str, state: State) -> Self {
+        Self {
+            source: one_line(source),
+            name: String::new(),
+            cells: Vec::new(),
+            notes: Vec::new(),
+            state,
+            short_notes: Vec::new(),
+            folder: None,
+            together: None,
+        }
+    }
+
+    pub(crate) fn add_note(&mut self, short: &str, note: String) {
+        self.short_notes.push(short.to_owned());
+        self.notes.push(note);
+    }
+
     /// Describes the result in one line.
     pub fn summary(&self) -> String {
         let lessons = match &self.state {
@@ -158,10 +191,19 @@ impl GradedLesson {
             Verdict::Unreadable(why) => Some(format!("cannot be read: {why}")),
         };
         let marks: Vec<String> = self.marks.iter().map(Mark::to_string).collect();
-        let answers = (!marks.is_empty())
-            .then(|| format!("{} of {} right: {}", self.right(), marks.len(), marks.join(", ")));
+        let answers = match marks.len() {
+            0 => None,
+            1 if matches!(self.marks[0], Mark::Right | Mark::Wrong) => {
+                Some(format!("{} of 1 right", self.right()))
+            }
+            all => Some(format!("{} of {all} right: {}", self.right(), marks.join(", "))),
+        };
         let parts: Vec<String> = answers.into_iter().chain(verdict).collect();
         if parts.is_empty() { "it has no questions".to_owned() } else { parts.join("; ") }
+    }
+
+    pub(crate) fn id(&self) -> LessonId {
+        self.outline.map_or_else(|| LessonId::Name(self.name.clone()), LessonId::Outline)
     }
 
     /// Returns the key by which a row's lessons are sorted.

@@ -4,6 +4,8 @@
 //! spreadsheet's formula. Our own cells are plain numbers or words, since Excel takes "3/4" for a
 //! date.
 
+use crate::folders::SEPARATORS;
+use crate::read::SENDER;
 use crate::row::{Totals, course_order, shortened};
 use crate::{GradedLesson, Mark, Row, State, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +20,7 @@ const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠
 /// The most characters that the table shows of a form's cell or heading.
 const FORM_CELL_MAX: usize = 40;
 
-/// The rows as the terminal prints them.
+/// The rows as text in columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Table {
@@ -46,8 +48,29 @@ pub fn table(rows: &[Row]) -> Table {
     }));
     columns.push(Column::new("core path", rows, Row::core_path_summary));
     columns.extend(notes_column(rows));
-    let line = |row: usize| columns.iter().map(|column| column.cells[row].clone()).collect();
-    Table { heading: headings(&columns), cells: (0..rows.len()).map(line).collect() }
+    Table::of(&columns)
+}
+
+/// Lays the rows out for the page: the name and the result come first, and no cell has a path.
+pub fn overview(rows: &[Row]) -> Table {
+    let mut columns = vec![
+        Column::new("name", rows, |row| row.name.clone()),
+        Column::new("result", rows, Row::summary),
+    ];
+    columns.extend(Column::new("notes", rows, |row| row.short_notes.join(", ")).unless_empty());
+    columns.push(Column::new("from", rows, origin));
+    columns.push(Column::new("lesson", rows, Row::lesson_cell));
+    columns.push(Column::new("core path", rows, Row::core_path_summary));
+    columns.extend(form_columns(rows).into_iter().filter(|column| column.heading != SENDER));
+    Table::of(&columns)
+}
+
+/// Returns a row's folder, or else its sender, or else its file.
+fn origin(row: &Row) -> String {
+    let sender =
+        row.cells.iter().find(|(heading, _)| heading == SENDER).map(|(_, sender)| &**sender);
+    let file = row.source.rsplit(SEPARATORS).next();
+    row.folder.as_deref().or(sender).or(file).unwrap_or_default().to_owned()
 }
 
 /// Writes the CSV. `by_lesson` adds the solved challenges, and the columns of each lesson.
@@ -67,12 +90,22 @@ pub fn csv(rows: &[Row], by_lesson: bool) -> String {
     if by_lesson {
         columns.extend(lesson_columns(rows));
     }
+    if rows.iter().any(|row| row.together.is_some()) {
+        columns.extend(counted_columns(rows));
+    }
 
     let mut text = csv_line(headings(&columns).iter());
     for row in 0..rows.len() {
         text += &csv_line(columns.iter().map(|column| &column.cells[row]));
     }
     text
+}
+
+impl Table {
+    fn of(columns: &[Column]) -> Self {
+        let line = |row: usize| columns.iter().map(|column| column.cells[row].clone()).collect();
+        Self { heading: headings(columns), cells: (0..columns[0].cells.len()).map(line).collect() }
+    }
 }
 
 impl Column {
@@ -122,6 +155,23 @@ fn total(row: &Row, part: fn(&Totals) -> usize) -> String {
         [] => String::new(),
         lessons => part(&Totals::of(lessons)).to_string(),
     }
+}
+
+/// Returns the totals that count for each row's student, over all their rows.
+fn counted_columns(rows: &[Row]) -> Vec<Column> {
+    let column = |heading, part: fn(&Totals) -> usize| {
+        Column::new(heading, rows, |row| {
+            row.together.map_or_else(|| total(row, part), |together| part(&together).to_string())
+        })
+    };
+    let mut columns = vec![
+        column("right together", |totals| totals.right),
+        column("questions together", |totals| totals.questions),
+    ];
+    if rows.iter().flat_map(Row::lessons).any(GradedLesson::is_challenge) {
+        columns.push(column("solved together", |totals| totals.solved));
+    }
+    columns
 }
 
 fn verdict_word(verdict: &Verdict) -> &'static str {
@@ -176,7 +226,17 @@ fn form_columns(rows: &[Row]) -> Vec<Column> {
 /// A lesson with both questions and a challenge has two.
 fn lesson_columns(rows: &[Row]) -> Vec<Column> {
     let all = || rows.iter().flat_map(Row::lessons);
-    let names: BTreeSet<&str> = all().map(|lesson| lesson.name.as_str()).collect();
+    // The first wording of a lesson gives the column its heading.
+    let mut first_names = BTreeMap::new();
+    let mut heading_of: BTreeMap<&str, &str> = BTreeMap::new();
+    for lesson in all().filter(|lesson| lesson.outline.is_some()) {
+        heading_of
+            .insert(&lesson.name, *first_names.entry(lesson.outline).or_insert(&*lesson.name));
+    }
+    for lesson in all() {
+        heading_of.entry(&lesson.name).or_insert(&lesson.name);
+    }
+    let names: BTreeSet<&str> = heading_of.values().copied().collect();
     let mut names: Vec<_> =
         names.into_iter().filter(|name| *name != GradedLesson::UNKNOWN).collect();
     names.sort_by_cached_key(|name| course_order(name));
@@ -187,7 +247,7 @@ fn lesson_columns(rows: &[Row]) -> Vec<Column> {
             Column::new(heading, rows, |row| {
                 row.lessons()
                     .iter()
-                    .find(|lesson| lesson.name == name)
+                    .find(|lesson| heading_of[&*lesson.name] == name)
                     .map(cell)
                     .unwrap_or_default()
             })
@@ -198,7 +258,7 @@ fn lesson_columns(rows: &[Row]) -> Vec<Column> {
             (_, false) => lesson.right().to_string(),
         }));
         let has_both = |lesson: &GradedLesson| lesson.is_challenge() && !lesson.marks.is_empty();
-        if all().any(|lesson| lesson.name == name && has_both(lesson)) {
+        if all().any(|lesson| heading_of[&*lesson.name] == name && has_both(lesson)) {
             let heading = format!("{name} (challenge)");
             columns.push(column(&heading, |lesson| verdict_word(&lesson.verdict).to_owned()));
         }

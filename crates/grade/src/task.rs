@@ -5,6 +5,7 @@
 use crate::cost::{self, Meter};
 use crate::questions::Quiz;
 use crate::{Entry, GradeError, Verdict};
+use raftbank_bank::base::Hash;
 use raftbank_engine::scenario::{
     AnswerKey, Difference, Grading, Preparation, Scenario, Statement, Submission, SubmissionError,
 };
@@ -26,6 +27,8 @@ pub struct Task {
     pub title: String,
     /// A digest of its text, by which an author recognises it.
     pub fingerprint: String,
+    /// The [`Scenario::outline`] of a lesson from outside the course.
+    pub outline: Option<Hash>,
     pub answer_key: AnswerKey,
     pub quiz: Arc<Quiz>,
     /// The challenge at the end of its set-up, from where each solution branches off.
@@ -47,6 +50,7 @@ pub struct Playing {
     /// The pair of an address that opens the lesson.
     address: String,
     fingerprint: String,
+    outline: Option<Hash>,
     difference: Option<Difference>,
     stage: Stage,
     meter: Meter,
@@ -100,6 +104,7 @@ impl Playing {
     pub fn foreign(
         scenario: Scenario,
         text: &str,
+        outline: Hash,
         difference: Option<Difference>,
         cost_max: u64,
     ) -> Self {
@@ -114,7 +119,13 @@ impl Playing {
         let unpaid = whys * cost::WHY + if is_unsliced { cost_max / 4 } else { 0 };
         let meter = Meter::starting_at(unpaid);
         let address = format!("run={}", link::write_text(text));
-        Self { difference, unpaid, meter, ..Self::new(scenario, address, steps, cost_max) }
+        Self {
+            outline: Some(outline),
+            difference,
+            unpaid,
+            meter,
+            ..Self::new(scenario, address, steps, cost_max)
+        }
     }
 
     fn new(scenario: Scenario, address: String, steps: u64, cost_max: u64) -> Self {
@@ -122,6 +133,7 @@ impl Playing {
             entry: None,
             address,
             fingerprint: scenario.fingerprint(),
+            outline: None,
             difference: None,
             stage: Stage::Lesson(Box::new(Preparation::new(scenario, steps))),
             meter: Meter::default(),
@@ -181,6 +193,7 @@ impl Playing {
             entry: self.entry,
             title: lesson.title().to_owned(),
             fingerprint: self.fingerprint.clone(),
+            outline: self.outline,
             answer_key: AnswerKey::of(&lesson),
             quiz: Arc::new(Quiz::of(&lesson, &self.address)),
             challenge: challenge.transpose()?,

@@ -9,6 +9,7 @@ use raftbank_engine::scenario::{
     FirstAnswer, HandIn, HomeworkParts, LessonSource, LessonWork, MalformedWork, Submission,
     library,
 };
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The longest text of a lesson, in bytes. The page puts far less into a link.
@@ -68,6 +69,10 @@ impl Link {
     /// Whether this link is the other one, or what is left of that after a cut.
     pub fn is_start_of(&self, other: &Self) -> bool {
         other.joined().starts_with(&self.joined())
+    }
+
+    pub fn is_start_of_any(&self, others: &BTreeSet<Self>) -> bool {
+        others.range(self..).next().is_some_and(|next| self.is_start_of(next))
     }
 
     fn joined(&self) -> String {

@@ -1,19 +1,17 @@
 //! Reads one message: its subject, its bodies and its attachments. `mailparse` decodes them.
 
-use super::mailbox::{self, Message};
-use super::{Found, Reading, form, prose};
+use super::mailbox::{self, Mailbox, Message};
+use super::{Found, Reading, SENDER, form, net, prose};
+use crate::file::{self, Kind};
 use crate::row::one_line;
 use crate::work::Link;
-use crate::{DecodeError, GradeError, decode};
+use crate::{DecodeError, GradeError};
 use mailparse::{MailHeaderMap, ParsedMail, parse_mail};
 use raftbank_input::InputError;
 use std::collections::BTreeSet;
 
 /// The most messages that may be attached one inside the other.
 const DEPTH_MAX: usize = 4;
-
-/// The heading of the column with the sender.
-const SENDER: &str = "From";
 
 /// The links of one message, while its parts are read.
 #[derive(Default)]
@@ -23,7 +21,7 @@ struct Contents {
     seen: BTreeSet<Link>,
     /// The submissions of other people: attached messages, and the rows of an attached form.
     attached: Reading,
-    /// The names of the attachments that are not text.
+    /// The names of the attachments that are not text, or have no work and are in a ZIP file.
     unread: Vec<String>,
 }
 
@@ -39,18 +37,22 @@ pub fn read(message: &Message, depth: usize) -> Reading {
     }
 
     // A copied message is plain text. A saved one may not be what its headers say.
-    let only_forwards = !contents.has_work() && !contents.attached.found.is_empty();
+    let attaches_work = contents.attached.found.iter().any(|(_, found)| found.has_work());
+    let only_forwards = attaches_work && !contents.has_work();
     if !message.is_saved {
         contents.add_text(message.text);
     } else if !contents.has_work() && !only_forwards {
-        contents
-            .found
-            .extend(prose::read(message.text).found.into_iter().filter(|found| found.is_whole));
+        contents.add(net::whole_links(message.text));
     }
 
-    let Contents { mut found, attached, unread, .. } = contents;
+    let Contents { mut found, mut attached, unread, .. } = contents;
+    let sender = message.sender.as_deref().unwrap_or("an unknown sender");
     let mut reading = Reading::default();
-    if !only_forwards {
+    if only_forwards {
+        reading
+            .remarks
+            .push(format!("the mail from {sender} has no row, since it only forwards work."));
+    } else {
         found.push(Found::missing(message.line, GradeError::NoLink));
         for found in &mut found {
             found.cells.extend(
@@ -59,13 +61,21 @@ pub fn read(message: &Message, depth: usize) -> Reading {
         }
         reading.add_submission(found);
     }
+
+    // If nothing attached has work, it is more likely the teacher's assignment than a submission.
+    if !attaches_work {
+        for (_, found) in attached.found.drain(..) {
+            let author = found.cells.first().map_or("an unknown sender", |(_, cell)| cell);
+            reading.remarks.push(format!("what {sender} attached from {author} has no work."));
+        }
+    }
     reading.append(attached);
 
     // The lines of a decoded part are not those of the file.
     reading.found.iter_mut().for_each(|(_, found)| found.line = message.line);
-    let sender = message.sender.as_deref().unwrap_or("an unknown sender");
+
     reading.remarks.extend(
-        unread.iter().map(|name| format!("the attachment {name} from {sender} was not read.")),
+        unread.iter().map(|name| format!("the attachment {name} from {sender} gave no link.")),
     );
     reading
 }
@@ -75,17 +85,30 @@ impl Contents {
         let media_type = &part.ctype.mimetype;
         let file_name = part.get_content_disposition().params.remove("filename");
         let file_name = file_name.or_else(|| part.ctype.params.get("name").cloned());
-        let text = match part.get_body_raw().map(|bytes| decode(&bytes)) {
-            Ok(Ok(text)) => text,
-            Ok(Err(DecodeError::Input(InputError::Empty))) => return,
-            _ => return self.unread.push(file_name.unwrap_or_else(|| media_type.clone())),
+        let name = file_name.as_ref().unwrap_or(media_type);
+        let Ok(bytes) = part.get_body_raw() else {
+            return self.search(name, &String::from_utf8_lossy(part.raw_bytes));
+        };
+        if Kind::of(&bytes) == Kind::Zip {
+            for file in net::unpack_attachment(name, &bytes) {
+                self.search(&file.path, &file.text.unwrap_or_default());
+            }
+            return;
+        }
+        let text = match file::extract(&bytes) {
+            Ok(extract) if media_type.starts_with("image/") => {
+                return self.search(name, &extract.text);
+            }
+            Ok(extract) => extract.text,
+            Err(DecodeError::Input(InputError::Empty)) => return,
+            Err(_) => return self.unread.push(name.clone()),
         };
         let is_attachment = file_name.is_some() || media_type.starts_with("message/");
         if !is_attachment || depth == DEPTH_MAX {
             return self.add_text(&text);
         }
 
-        let (preface, messages) = mailbox::split(&text);
+        let Mailbox { preface, messages, .. } = mailbox::split(&text);
         if preface.trim().is_empty() {
             messages.iter().for_each(|message| self.attached.append(read(message, depth + 1)));
         } else if let Some(table) = form::read(&text, prose::read(&text).whole_links()) {
@@ -95,8 +118,20 @@ impl Contents {
         }
     }
 
+    /// Adds the whole links of a part whose structure is unknown, or notes that it has none.
+    fn search(&mut self, name: &str, text: &str) {
+        let found = net::whole_links(text);
+        if found.is_empty() {
+            self.unread.push(name.to_owned());
+        }
+        self.add(found);
+    }
+
     fn add_text(&mut self, text: &str) {
-        let mut found = prose::read(text).found;
+        self.add(prose::read(text).found);
+    }
+
+    fn add(&mut self, mut found: Vec<Found>) {
         found.retain(|found| !found.link.as_ref().is_ok_and(|link| self.seen.contains(link)));
         self.seen.extend(found.iter().flat_map(|found| &found.link).cloned());
         self.found.extend(found);

@@ -1,11 +1,17 @@
 //! Splits a text into messages. It may be a mailbox, saved messages that were joined into one file,
 //! or messages that were copied from a mail program with their few visible headers.
 
-use mailparse::{MailHeader, MailHeaderMap, parse_content_type, parse_headers};
+use super::heading::{self, Heading};
+use crate::mime::HIDDEN_FIELDS;
+use std::collections::BTreeMap;
 
-/// The header fields that only a saved message has. A mail program neither shows nor quotes them.
-const HIDDEN_FIELDS: [&str; 5] =
-    ["MIME-Version", "Content-Type", "Content-Transfer-Encoding", "Message-ID", "Received"];
+pub struct Mailbox<'a> {
+    /// The text before the first message.
+    pub preface: &'a str,
+    pub messages: Vec<Message<'a>>,
+    /// The first lines of the headers that were taken for quoted or attached messages.
+    pub quoted: Vec<usize>,
+}
 
 pub struct Message<'a> {
     /// The number of its first line.
@@ -17,39 +23,54 @@ pub struct Message<'a> {
     pub is_saved: bool,
 }
 
-/// The facts in a block of headers, which may begin a message.
-struct Heading {
-    sender: Option<String>,
-    recipient: Option<String>,
-    is_saved: bool,
-    /// The line that ends its parts, until that has come.
-    last_boundary: Option<String>,
+/// The message whose end has not been found yet.
+struct Open {
+    heading: Heading,
+    /// Whether its last boundary is still to come. Until then, other headers are those of its parts.
+    is_in_parts: bool,
 }
 
-/// Returns the text before the first message, and the messages.
-pub fn split(text: &str) -> (&str, Vec<Message<'_>>) {
+pub fn split(text: &str) -> Mailbox<'_> {
+    // A message that was cut lacks its last boundary, and must not swallow those that follow.
+    let lines = || (1..).zip(text.split_inclusive('\n'));
+    let boundaries: BTreeMap<&str, usize> = lines()
+        .filter(|(_, line)| line.starts_with("--"))
+        .map(|(number, line)| (line, number))
+        .collect();
+    let comes_after = |boundary: &str, number: usize| {
+        let mut same =
+            boundaries.range(boundary..).take_while(|(line, _)| line.starts_with(boundary));
+        same.any(|(_, last)| *last > number)
+    };
+
     let mut starts = Vec::new();
-    let mut open: Option<Heading> = None;
+    let mut quoted = Vec::new();
+    let mut open: Option<Open> = None;
     let mut line_before = "";
     let mut offset = 0;
     let mut headers_end = 0;
-    for (number, line) in (1..).zip(text.split_inclusive('\n')) {
-        if offset >= headers_end && is_field(line) {
-            let headers = header_block(&text[offset..]);
-            headers_end = offset + headers.len();
-            if let Some(heading) = Heading::of(headers)
-                .filter(|heading| heading.begins_message(open.as_ref(), line_before))
-            {
-                let sender = heading.sender.clone();
-                starts.push((
-                    offset,
-                    Message { line: number, text: "", sender, is_saved: heading.is_saved },
-                ));
-                open = Some(heading);
+    for (number, line) in lines() {
+        let own_length = open.as_mut().map_or(0, |open| open.take_end(line));
+        let start = offset + own_length;
+        if start >= headers_end && may_begin_headers(&line[own_length..]) {
+            let headers = heading::block(&text[start..]);
+            headers_end = start + headers.len();
+            match Heading::of(headers) {
+                Some(heading) if begins_message(&heading, open.as_ref(), line_before) => {
+                    let sender = heading.sender.clone();
+                    starts.push((
+                        start,
+                        Message { line: number, text: "", sender, is_saved: heading.is_saved },
+                    ));
+                    let is_in_parts = heading
+                        .last_boundary
+                        .as_ref()
+                        .is_some_and(|boundary| comes_after(boundary, number));
+                    open = Some(Open { heading, is_in_parts });
+                }
+                Some(Heading { sender: Some(_), .. }) => quoted.push(number),
+                _ => {}
             }
-        }
-        if let Some(heading) = &mut open {
-            heading.last_boundary.take_if(|boundary| line.trim_end() == boundary);
         }
         if !line.trim().is_empty() {
             line_before = line;
@@ -63,63 +84,71 @@ pub fn split(text: &str) -> (&str, Vec<Message<'_>>) {
         message.text = &rest[*offset..];
         rest = without_separator(&rest[..*offset]);
     }
-    (rest, starts.into_iter().map(|(_, message)| message).collect())
+    let messages = starts.into_iter().map(|(_, message)| message).collect();
+    Mailbox { preface: rest, messages, quoted }
 }
 
-impl Heading {
-    fn of(headers: &str) -> Option<Self> {
-        let (fields, _): (Vec<MailHeader>, _) = parse_headers(headers.as_bytes()).ok()?;
-        let content_type =
-            parse_content_type(&fields.get_first_value("Content-Type").unwrap_or_default());
-        Some(Self {
-            // Alone, `From:` may be the first heading of a table.
-            sender: fields
-                .get_first_value("From")
-                .filter(|sender| fields.len() > 1 || sender.contains('@')),
-            recipient: fields.get_first_value("To"),
-            is_saved: HIDDEN_FIELDS.iter().any(|field| fields.get_first_header(field).is_some()),
-            last_boundary: content_type
-                .params
-                .get("boundary")
-                .map(|boundary| format!("--{boundary}--")),
-        })
-    }
-
-    /// Whether these headers are not merely quoted in the open message, or attached to it.
-    fn begins_message(&self, open: Option<&Self>, line_before: &str) -> bool {
-        let Some(open) = open else { return self.sender.is_some() || self.is_saved };
-        let Some(sender) = &self.sender else { return false };
-        if is_separator(line_before) {
-            return true;
+impl Open {
+    /// Returns the length of this message's end at the start of a line, or else 0. If a saved
+    /// message lacks its last line break, the next one begins in the same line.
+    fn take_end(&mut self, line: &str) -> usize {
+        if let Some(boundary) = &self.heading.last_boundary
+            && line.starts_with(boundary)
+        {
+            self.is_in_parts = false;
+            return boundary.len();
         }
-        if self.is_saved || open.is_saved {
-            return self.is_saved && open.last_boundary.is_none();
+        if !self.heading.is_saved || self.is_in_parts {
+            return 0;
         }
-
-        // In copied mail, a quote has a rule above it, or comes from the reply's recipient.
-        let follows_rule =
-            line_before.starts_with("____") || line_before.starts_with("-----Original");
-        let is_from_recipient = open
-            .recipient
-            .as_ref()
-            .is_some_and(|recipient| !recipient.is_empty() && sender.contains(recipient));
-        !follows_rule && !is_from_recipient
+        let mut before_colons = line.match_indices(": ").map(|(colon, _)| &line[..colon]);
+        let end = before_colons.find_map(|text| {
+            HIDDEN_FIELDS.iter().chain(&["From"]).find_map(|name| text.strip_suffix(name))
+        });
+        // `X-Received` and `Resent-From` are fields of their own.
+        let is_longer_name = |end: &&str| {
+            end.ends_with('-')
+                && heading::field(line).is_some_and(|(name, _)| name.len() > end.len())
+        };
+        end.filter(|end| !end.ends_with([' ', '\t']) && !is_longer_name(end)).map_or(0, str::len)
     }
 }
 
-/// Returns the fields at the start of a text, with their indented continuations.
-fn header_block(text: &str) -> &str {
-    let is_header =
-        |line: &&str| is_field(line) || (line.starts_with([' ', '\t']) && !line.trim().is_empty());
-    &text[..text.split_inclusive('\n').take_while(is_header).map(str::len).sum()]
-}
-
-fn is_field(line: &str) -> bool {
-    line.split_once(':').is_some_and(|(name, value)| {
-        let is_name =
-            name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
-        is_name && !name.is_empty() && !value.starts_with("//")
+/// Whether a line is a field, and not the last line of a body, such as "Link: …".
+fn may_begin_headers(line: &str) -> bool {
+    heading::field(line).is_some_and(|(name, value)| {
+        name == "Subject" || !(value.contains('#') && value.contains('='))
     })
+}
+
+/// Whether these headers are not merely quoted in the open message, or attached to it.
+fn begins_message(heading: &Heading, open: Option<&Open>, line_before: &str) -> bool {
+    let Some(Open { heading: open, is_in_parts }) = open else {
+        return heading.sender.is_some() || heading.is_saved;
+    };
+    let Some(sender) = &heading.sender else {
+        return heading.is_saved && !is_in_parts && is_separator(line_before);
+    };
+    if is_separator(line_before) {
+        return true;
+    }
+    if *is_in_parts {
+        // An attached message cannot have the boundary of the one around it.
+        return heading.last_boundary == open.last_boundary;
+    }
+    if heading.is_saved || open.is_saved {
+        return heading.is_saved || open.last_boundary.as_deref() == Some(line_before.trim_end());
+    }
+    // In copied mail, a quote has a rule above it, or comes from the reply's recipient.
+    let follows_rule = line_before.starts_with("____")
+        || line_before
+            .strip_prefix("-----")
+            .is_some_and(|rest| rest.starts_with(char::is_alphabetic));
+    let is_from_recipient = open
+        .recipient
+        .as_ref()
+        .is_some_and(|recipient| !recipient.is_empty() && sender.contains(recipient));
+    !follows_rule && !is_from_recipient
 }
 
 /// Whether a line is the one that a mailbox has before each message (RFC 4155).

@@ -10,13 +10,15 @@
 //! The text of a submission goes through two stages: [`stream`] undoes wrapping, quoting and
 //! escaping, and [`links`] parses what is left.
 //!
-//! Nothing that may be work is dropped in silence. Each submission gets a row, and a remark lists
-//! the lines outside them that were passed over.
+//! Each submission gets a row, and a remark lists the lines outside them that were passed over.
+//! Telling submissions apart is guesswork, so [`net`] then gives a row to any link that is left.
 
 mod form;
+mod heading;
 mod links;
 mod mail;
 mod mailbox;
+mod net;
 mod prose;
 mod stream;
 
@@ -25,6 +27,9 @@ use crate::{GradeError, code};
 use raftbank_bank::base::quote;
 use raftbank_text::{list, plural};
 use std::collections::BTreeSet;
+
+/// The heading of the column with a mail's sender.
+pub const SENDER: &str = "From";
 
 /// The most ranges of lines that a remark lists.
 const RANGES_MAX: usize = 12;
@@ -39,6 +44,7 @@ pub struct Reading {
 }
 
 /// A link, or the place of one that is missing.
+#[derive(Clone)]
 pub struct Found {
     /// The number of the line on which it begins.
     pub line: usize,
@@ -47,6 +53,8 @@ pub struct Found {
     is_whole: bool,
     /// Whether its text is one person's, and cannot have been pasted together from several.
     pub has_one_author: bool,
+    /// Whether its line begins with the mark of quoted mail.
+    pub is_quoted: bool,
     /// The other cells of its row in a form, or its sender, each with a heading.
     pub cells: Vec<(String, String)>,
 }
@@ -54,7 +62,9 @@ pub struct Found {
 /// Reads a text. Unless it is blank, something is found, if only that it has no link.
 pub fn read(text: &str) -> Reading {
     let text = raftbank_input::normalize(text);
-    let mut reading = submissions(&text);
+    let prose = prose::read(&text);
+    let mut reading = submissions(&text, &prose);
+    net::complete(&mut reading, &text, &prose.found);
     let first = (1..).zip(text.lines()).find(|(_, line)| !line.trim().is_empty());
     if let Some((line, first)) = first.filter(|_| reading.found.is_empty()) {
         let is_only_line = first.trim() == text.trim() && !is_html(first);
@@ -65,23 +75,29 @@ pub fn read(text: &str) -> Reading {
     reading
 }
 
-fn submissions(text: &str) -> Reading {
-    let (preface, messages) = mailbox::split(text);
+fn submissions(text: &str, prose: &prose::Prose) -> Reading {
+    let mailbox::Mailbox { preface, messages, quoted } = mailbox::split(text);
     let mut reading = Reading::default();
     if !preface.trim().is_empty() {
-        let prose = prose::read(text);
         if is_html(text) {
-            reading.add_submission(prose.found);
+            reading.add_submission(prose.found.clone());
             return reading;
         }
         // A table comes before mail, because a student may have pasted a mail into a cell.
         if let Some(table) = form::read(text, prose.whole_links()) {
             return table;
         }
-        reading = if messages.is_empty() { prose } else { prose::read(preface) }.into_reading();
+        reading =
+            if messages.is_empty() { prose.clone() } else { prose::read(preface) }.into_reading();
     }
     for message in messages {
         reading.append(mail::read(&message, 0));
+    }
+    if !quoted.is_empty() {
+        reading.remarks.push(format!(
+            "the headers at {} were taken for quoted or attached mail.",
+            name_lines(&quoted)
+        ));
     }
     reading
 }
@@ -99,8 +115,7 @@ impl Reading {
             // A preview or a quote may show only the beginning of a link.
             let whole = found.iter().filter(|found| found.is_whole).flat_map(|found| &found.link);
             let whole: BTreeSet<Link> = whole.cloned().collect();
-            let is_preview =
-                |link: &Link| whole.range(link..).next().is_some_and(|next| link.is_start_of(next));
+            let is_preview = |link: &Link| link.is_start_of_any(&whole);
             found.retain(|found| {
                 found.is_whole || (found.has_work() && !found.link.as_ref().is_ok_and(is_preview))
             });
@@ -127,12 +142,20 @@ impl Found {
             link: Ok(located.link.clone()),
             is_whole: located.is_whole,
             has_one_author: false,
+            is_quoted: false,
             cells: Vec::new(),
         }
     }
 
     fn missing(line: usize, why: GradeError) -> Self {
-        Self { line, link: Err(why), is_whole: false, has_one_author: false, cells: Vec::new() }
+        Self {
+            line,
+            link: Err(why),
+            is_whole: false,
+            has_one_author: false,
+            is_quoted: false,
+            cells: Vec::new(),
+        }
     }
 
     fn has_work(&self) -> bool {
@@ -151,6 +174,11 @@ pub fn hides_work(html: &str, text: &str) -> bool {
             .collect()
     };
     !with_work(html).is_subset(&with_work(text))
+}
+
+/// Returns the number of links in a text.
+pub fn count_links(text: &str) -> usize {
+    links::find_in(text).len()
 }
 
 /// Returns the JSON in a homework link.
@@ -173,14 +201,18 @@ fn not_a_link(text: &str) -> GradeError {
 
 /// Words the remark on lines that got no row, if there are any. Their numbers are in order.
 fn passed_over(lines: &[usize], taken_for: &str) -> Option<String> {
+    let verbs =
+        plural(lines.len(), "has no link with work, and was", "have no link with work, and were");
+    (!lines.is_empty()).then(|| format!("{} {verbs} taken for {taken_for}.", name_lines(lines)))
+}
+
+/// Words ordered line numbers, as in "lines 1 and 3–5".
+fn name_lines(lines: &[usize]) -> String {
     let ranges: Vec<&[usize]> = lines.chunk_by(|line, next| *next <= line + 1).collect();
     let named = ranges.iter().take(RANGES_MAX).map(|range| match range {
         [first, .., last] if first != last => format!("{first}–{last}"),
         _ => range[0].to_string(),
     });
     let named = list(named.chain((ranges.len() > RANGES_MAX).then(|| "others".to_owned())));
-    let subject = plural(lines.len(), "line", "lines");
-    let verbs =
-        plural(lines.len(), "has no link with work, and was", "have no link with work, and were");
-    (!lines.is_empty()).then(|| format!("{subject} {named} {verbs} taken for {taken_for}."))
+    format!("{} {named}", plural(lines.len(), "line", "lines"))
 }

@@ -8,6 +8,7 @@ use raftbank_bank::base::quote;
 /// The length from which a word of mixed letters and digits is taken for a piece of a code.
 const CODE_WORD_MIN: usize = 30;
 
+#[derive(Clone)]
 pub struct Prose {
     /// The links, and what looks like a piece of one.
     pub found: Vec<Found>,
@@ -32,8 +33,9 @@ pub fn read(text: &str) -> Prose {
     for located in links::find_in(text) {
         let (first, last) = located.lines;
         lines[first..=last].iter_mut().for_each(|line| line.has_link = true);
-        prose.is_list &= located.begins_line && !lines[first].text.starts_with('>');
-        prose.found.push(Found::new(lines[first].number, &located));
+        let is_quoted = lines[first].text.starts_with('>');
+        prose.is_list &= located.begins_line && !is_quoted;
+        prose.found.push(Found { is_quoted, ..Found::new(lines[first].number, &located) });
     }
 
     // Neighbouring lines of letters are judged together: they are one piece of a link, or one block
@@ -84,7 +86,7 @@ impl Prose {
     }
 }
 
-fn unquoted(line: &str) -> &str {
+pub fn unquoted(line: &str) -> &str {
     line.trim_start_matches(['>', ' ', '\t']).trim_end()
 }
 

@@ -1,14 +1,15 @@
 //! Tests ZIP files: their paths, their limits and their damage.
 
-use crate::{DecodeError, UNPACKED_BYTES_MAX, unpack};
+use super::PICTURE;
+use crate::{DecodeError, UNPACKED_BYTES_MAX, read_needed, unpack};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use raftbank_input::InputError;
+use raftbank_input::{InputError, MAX_BYTES};
 use std::io::{Cursor, Write};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
+pub(super) fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
     for (path, bytes) in files {
         writer.start_file(path, SimpleFileOptions::default()).unwrap();
@@ -50,6 +51,41 @@ fn nested_files_share_the_limit_and_nothing_is_read_beyond_it() {
     let half = zipped(&[("large", &vec![b' '; UNPACKED_BYTES_MAX / 2 + 1])]);
     let class = zipped(&[("first", b"text"), ("a.zip", &half), ("b.zip", &half)]);
     assert_eq!(unpacked(&class), [("z".to_owned(), Err(DecodeError::TooLarge))]);
+}
+
+#[test]
+fn pictures_do_not_count_towards_the_limits() {
+    let picture = [PICTURE, &vec![0; UNPACKED_BYTES_MAX]].concat();
+    let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, bytes) in [("a", &*picture), ("b", b"text")] {
+        writer
+            .start_file(
+                name,
+                SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored),
+            )
+            .unwrap();
+        writer.write_all(bytes).unwrap();
+    }
+    let zip = read_needed(&*writer.finish().unwrap().into_inner()).unwrap();
+    let texts = unpacked(&zip).into_iter().map(|(_, text)| text);
+    assert_eq!(Vec::from_iter(texts), [Err(DecodeError::Picture), Ok("text".to_owned())]);
+
+    let lines = format!("{}\n", "A".repeat(1024)).repeat(MAX_BYTES / 1024);
+    let mail = |start: &str| {
+        unpacked(format!("MIME-Version: 1.0\n\n{start}{lines}The end.").as_bytes()).remove(0).1
+    };
+    assert!(mail("iVBORw0K").unwrap().ends_with("\nThe end."));
+    assert_eq!(mail("No picture "), Err(DecodeError::TooMuchText));
+}
+
+#[test]
+fn files_with_one_name_are_all_read() {
+    let mut zip = zipped(&[("link1", b"first"), ("link2", b"second")]);
+    while let Some(start) = zip.windows(5).position(|name| name == b"link2") {
+        zip[start + 4] = b'1';
+    }
+    let texts = unpacked(&zip).into_iter().map(|(_, text)| text.unwrap());
+    assert_eq!(Vec::from_iter(texts), ["second", "first"]);
 }
 
 proptest! {

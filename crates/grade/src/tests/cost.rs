@@ -72,7 +72,7 @@ fn a_compression_bomb_is_refused() {
     let class = graded(&format!("{bomb}\nThanks\n{}", single_link("Ada", "terms")));
     let summaries = summaries(&class);
     assert!(summaries[0].contains("inflates to more than"), "{summaries:?}");
-    assert_eq!(summaries[1..], ["1 of 1 right: right"]);
+    assert_eq!(summaries[1..], ["1 of 1 right"]);
 }
 
 #[test]

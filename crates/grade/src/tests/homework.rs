@@ -32,7 +32,7 @@ fn a_student_has_one_row_with_totals_and_a_column_for_each_lesson() {
         [
             "2 of 2 right; 2 of 2 challenges solved",
             "1 of 2 right; 0 of 1 challenge solved",
-            "1 of 1 right: right",
+            "1 of 1 right",
             "cannot be read: it holds no finished lesson",
         ]
     "#]]

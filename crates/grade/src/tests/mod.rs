@@ -1,7 +1,9 @@
 //! Tests through [`Class`], as the terminal and the page use it.
 
 mod archives;
+mod classes;
 mod cost;
+mod folders;
 mod forms;
 mod homework;
 mod mail;
@@ -9,15 +11,18 @@ mod questions;
 mod released;
 mod revisions;
 mod submissions;
+mod wordings;
 
 use crate::{Class, Row};
 use raftbank_engine::scenario::{
-    HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, Submission, library,
-    prepare_lesson_exactly,
+    FirstAnswer, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, Submission,
+    library, prepare_lesson_exactly,
 };
 use raftbank_sim::sim::run::link::write_text;
 
 const BASE: &str = "https://cs.example.org/~course/raftbank/";
+
+const PICTURE: &[u8] = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR and the pixels of a screenshot";
 
 fn played(text: &str) -> PreparedLesson {
     prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap()
@@ -77,4 +82,22 @@ fn graded(text: &str) -> Class {
 
 fn summaries(class: &Class) -> Vec<String> {
     class.rows().iter().map(Row::summary).collect()
+}
+
+fn graded_file(bytes: &[u8]) -> Class {
+    let mut class = Class::default();
+    for file in crate::unpack("f", bytes) {
+        match file.text {
+            Ok(text) => class.add(&file.path, &text),
+            Err(why) => class.add_unreadable(&file.path, &why.to_string()),
+        }
+    }
+    finish(&mut class, u64::MAX);
+    class
+}
+
+/// Answers a lesson's only question.
+fn with_answer(mut work: LessonWork, option: usize, unix_seconds: u64) -> LessonWork {
+    work.set_first_answers(&[Some(FirstAnswer { chosen: Some(option), unix_seconds })]);
+    work
 }

@@ -1,7 +1,6 @@
 //! Tests the class's answers to each question, and what a row lacks of the core path.
 
 use super::*;
-use raftbank_engine::scenario::FirstAnswer;
 
 /// Returns a link with answers to the first questions of a lesson whose right ones are 0 and 2.
 fn answered(name: &str, unix_seconds: u64, chosen: &[Option<usize>]) -> String {

@@ -4,7 +4,7 @@ use super::mail::base64;
 use super::*;
 
 const ADA: &str = "Ada <ada@example.org>";
-const RIGHT: &str = "1 of 1 right: right";
+const RIGHT: &str = "1 of 1 right";
 const NO_LINK: &str = "cannot be read: it has no link";
 
 fn link(name: &str) -> String {
@@ -12,11 +12,11 @@ fn link(name: &str) -> String {
 }
 
 /// Returns a saved message. `rest` has any further headers, a blank line and the body.
-fn saved(sender: &str, rest: &str) -> String {
+pub(super) fn saved(sender: &str, rest: &str) -> String {
     format!("From: {sender}\nMIME-Version: 1.0\n{rest}\n")
 }
 
-fn multipart(parts: &[String]) -> String {
+pub(super) fn multipart(parts: &[String]) -> String {
     // An attached message needs another boundary than the one around it.
     let boundary = format!("------------{}Zq8RtW2xYvB7nKcLp0MdHsAe", parts.len());
     let parts = parts.join(&format!("\n--{boundary}\n"));
@@ -25,10 +25,10 @@ fn multipart(parts: &[String]) -> String {
     )
 }
 
-fn attachment(name: &str, text: &str) -> String {
+pub(super) fn attachment(name: &str, content: &(impl AsRef<[u8]> + ?Sized)) -> String {
     format!(
         "Content-Disposition: attachment; filename={name}\nContent-Transfer-Encoding: base64\n\n{}",
-        base64(text.as_bytes())
+        base64(content.as_ref())
     )
 }
 
@@ -113,6 +113,7 @@ fn the_links_of_a_message_are_joined_only_under_one_name() {
         |name| format!("\n{}\n{}", link("Ada"), homework_link(name, vec![of_course("paid_twice")]));
     assert_rows(&saved(ADA, &rest("ada")), &[(ADA, "2 of 2 right")]);
     assert_rows(&saved(ADA, &rest("Bob")), &[(ADA, RIGHT); 2]);
+    assert_eq!(graded(&saved(ADA, &rest("Bob"))).rows()[1].short_notes, ["several names"]);
 
     let whole = rest("Ada");
     let summaries = summaries(&graded(&saved(ADA, &whole[..whole.len() - 9])));
@@ -120,4 +121,33 @@ fn the_links_of_a_message_are_joined_only_under_one_name() {
         matches!(&summaries[..], [only] if only.starts_with("1 of 1 right; a lesson cannot be read")),
         "{summaries:?}"
     );
+}
+
+#[test]
+fn a_link_that_a_mail_only_quotes_is_noted() {
+    let link = link("Ada");
+    let notes = |body: String| graded(&saved("Bob", &body)).rows().remove(0).notes;
+    assert_eq!(notes(format!("\nLike this?\n> {link}")), ["the mail only quotes this link"]);
+    assert!(notes(format!("\n{link}\n> {link}")).is_empty());
+}
+
+#[test]
+fn a_mail_without_a_row_has_a_remark() {
+    let attached = |sender, body: &str| attachment("a.eml", &saved(sender, &format!("\n{body}")));
+    for (rest, remark) in [
+        (multipart(&[attached("Teacher", "Do it.")]), "what Bob attached from Teacher has no work"),
+        (multipart(&[attached(ADA, &link("Ada"))]), "the mail from Bob has no row"),
+        ("\nFrom: Cy\nTo: Teacher\n\nI forgot.".to_owned(), "the headers at line 4"),
+    ] {
+        let class = graded(&saved("Bob", &rest));
+        assert_eq!(class.rows().len(), 1);
+        assert!(class.remarks().concat().contains(remark), "{:?}", class.remarks());
+    }
+}
+
+#[test]
+fn one_mails_encoding_does_not_garble_another() {
+    let file =
+        crate::unpack("f", &[saved("Zoë", "").as_bytes(), b"Gr\xfc\xdfe"].concat()).remove(0);
+    assert_eq!((file.text, file.note), (Ok(saved("Zoë", "") + "Grüße"), None));
 }

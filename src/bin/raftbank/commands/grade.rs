@@ -1,4 +1,4 @@
-//! `raftbank grade`: one row for each submission, and the class's answers to each question.
+//! `raftbank grade`: one row for each submission, and the questions that somebody missed.
 //!
 //! This reads the files and prints the rows. `raftbank-grade` does the rest, as it does for the page.
 
@@ -34,7 +34,7 @@ pub struct Arguments {
     csv: bool,
 }
 
-/// Grades all links. The exit code is 1 if one could not be read, whatever the grades are.
+/// Grades all links. The exit code is 1 if a submission has no link, or one that cannot be read.
 pub fn main(arguments: &Arguments) -> ExitCode {
     // Every argument gets at least one row, even if it is unreadable, so that no work goes missing.
     let mut class = Class::default();
@@ -55,8 +55,8 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         terminal::print(&class.csv());
         errln!("{CAVEAT}");
     } else {
-        print(&class.table());
-        class.questions().iter().for_each(print_question);
+        print(class.table());
+        class.questions().iter().filter(|tally| tally.missed() > 0).for_each(print_question);
         outln!("\n{CAVEAT}");
     }
     class.remarks().iter().for_each(|remark| errln!("{remark}"));
@@ -76,20 +76,17 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 /// Adds the rows of a link, a file or a folder. `position` names a row that comes from no file.
 fn add_argument(class: &mut Class, position: &str, argument: &str) {
     // A link may contain `?` or `*`, so it must be recognised before a file pattern is.
+    if raftbank_grade::count_links(argument) > 1 {
+        return class.add(position, argument);
+    }
     if Link::find(argument).is_some() {
         return class.add_link(position, argument);
     }
-    let paths = match files::find(Path::new(argument), None) {
+    let paths = match files::find_except(Path::new(argument), None, raftbank_grade::is_hidden) {
         Ok(paths) => paths,
         Err(why) => return class.add_unreadable(&source::name(argument), &why.to_string()),
     };
     for path in paths {
-        if path
-            .strip_prefix(argument)
-            .is_ok_and(|inner| raftbank_grade::is_hidden(&inner.to_string_lossy()))
-        {
-            continue;
-        }
         let Err(why) = add_file(class, &path) else { continue };
         let name = source::name(&path);
         // Only an argument that names no file may have been meant as a link.
@@ -104,7 +101,7 @@ fn add_argument(class: &mut Class, position: &str, argument: &str) {
 }
 
 fn add_file(class: &mut Class, path: &Path) -> Result<(), Box<dyn Error>> {
-    let bytes = source::read_bytes(path)?;
+    let bytes = raftbank_grade::read_needed(source::open(path)?)?;
     for TextFile { path, text, note, .. } in raftbank_grade::unpack(&path.to_string_lossy(), &bytes)
     {
         let name = if source::is_stdin(&path) { source::name(&path) } else { path.clone() };
@@ -119,12 +116,22 @@ fn add_file(class: &mut Class, path: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn print(table: &Table) {
+fn print(mut table: Table) {
+    // The name leads, and the path moves to the end, where only the notes follow it.
+    let has_notes = table.heading.last().is_some_and(|heading| heading.starts_with("notes"));
+    let path_column = table.heading.len() - 1 - usize::from(has_notes);
+    for line in std::iter::once(&mut table.heading).chain(&mut table.cells) {
+        line[..=path_column].rotate_left(1);
+    }
+
     let lines = || std::iter::once(&table.heading).chain(&table.cells);
     let width = |column: usize| {
         let widths = lines().map(|line| line[column].chars().count());
-        // The file's name in the first column may be long, but is much the same on every line.
-        widths.filter(|width| column == 0 || *width <= COLUMN_WIDTH_MAX).max().unwrap_or_default()
+        // The path may be long, but is much the same on every line.
+        widths
+            .filter(|width| column == path_column || *width <= COLUMN_WIDTH_MAX)
+            .max()
+            .unwrap_or_default()
     };
     let widths: Vec<usize> = (0..table.heading.len()).map(width).collect();
     for line in lines() {

@@ -102,7 +102,7 @@ const NOTES: &[Notes] = &[
             "# Grade a folder of saved mail, for a spreadsheet.",
             "raftbank grade --csv homework > grades.csv",
         ],
-        exit_codes: "0 if every link could be read, whatever the grades are, otherwise 1.",
+        exit_codes: "0 whatever the grades are, or 1 if a submission has no link or an unreadable one.",
     },
     Notes {
         command: "lab",

@@ -29,10 +29,20 @@ pub enum FindError {
 /// among the files of a folder. A file that is named directly is always returned, even if it is
 /// missing, and so is `-`.
 pub fn find(argument: &Path, extension: Option<&'static str>) -> Result<Vec<PathBuf>, FindError> {
+    find_except(argument, extension, |name| name.starts_with('.'))
+}
+
+/// Like [`find`], with the caller's own test for the hidden names in a folder. The name of a folder
+/// ends in `/`.
+pub fn find_except(
+    argument: &Path,
+    extension: Option<&'static str>,
+    is_hidden: fn(&str) -> bool,
+) -> Result<Vec<PathBuf>, FindError> {
     let mut files = Vec::new();
     for path in expand(argument) {
         if path.is_dir() && !source::is_stdin(&path) {
-            files.extend(files_in(&path, extension)?);
+            files.extend(files_in(&path, extension, is_hidden)?);
         } else if is_pattern(&path) {
             return Err(FindError::NoMatch);
         } else {
@@ -72,10 +82,15 @@ fn matches_of(pattern: &str) -> Vec<PathBuf> {
 }
 
 /// Returns the regular files in a folder and below it, except hidden ones.
-fn files_in(folder: &Path, extension: Option<&'static str>) -> Result<Vec<PathBuf>, FindError> {
+fn files_in(
+    folder: &Path,
+    extension: Option<&'static str>,
+    is_hidden: fn(&str) -> bool,
+) -> Result<Vec<PathBuf>, FindError> {
     let walk = WalkDir::new(folder).sort_by_file_name().into_iter();
     let visible = walk.filter_entry(|entry| {
-        entry.depth() == 0 || !entry.file_name().as_encoded_bytes().starts_with(b".")
+        let slash = if entry.file_type().is_dir() { "/" } else { "" };
+        entry.depth() == 0 || !is_hidden(&format!("{}{slash}", entry.file_name().display()))
     });
     let mut files = Vec::new();
     for entry in visible {

@@ -30,7 +30,7 @@ pub fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
 }
 
 /// Reads a file. It stops just beyond the size limit, since a pipe has no size to ask for.
-pub fn read_bytes(path: impl AsRef<Path>) -> Result<Vec<u8>, SourceError> {
+fn read_bytes(path: impl AsRef<Path>) -> Result<Vec<u8>, SourceError> {
     let mut bytes = Vec::new();
     open(path)?.take(input::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)?;
     Ok(bytes)
