@@ -3,7 +3,7 @@
 use raftbank_grade::{Row, State};
 use raftbank_text::{count, plural, sentence};
 
-/// Says how many of a class's links are graded.
+/// Says how many of a class's submissions are graded.
 pub(super) fn of_class(rows: &[Row]) -> String {
     let count_if = |holds: fn(&Row) -> bool| rows.iter().filter(|row| holds(row)).count();
     let waiting = count_if(|row| row.state == State::Waiting);
@@ -18,25 +18,29 @@ pub(super) fn of_class(rows: &[Row]) -> String {
     }
 
     let mut sentences = vec![match graded {
-        0 => "No link is graded.".to_owned(),
-        _ => format!("{} {} graded.", count(graded, "link"), plural(graded, "is", "are")),
+        0 => "No submission is graded.".to_owned(),
+        _ => format!("{} {} graded.", count(graded, "submission"), plural(graded, "is", "are")),
     }];
     if unreadable > 0 {
-        sentences.push(format!("{} cannot be read.", count(unreadable, "row")));
+        sentences.push(format!("{unreadable} cannot be read."));
     }
     let partial = incomplete - unreadable;
     if partial > 0 {
         let have = plural(partial, "has", "have");
-        sentences.push(format!("{} {have} a lesson that cannot be read.", count(partial, "link")));
+        sentences.push(format!("{partial} {have} a lesson that cannot be read."));
     }
     sentences.join(" ")
 }
 
 /// Points to the rows that have notes, which may be far down the table. It is empty if there are none.
-pub(super) fn of_repeats(rows: &[Row]) -> String {
+pub(super) fn of_notes(rows: &[Row]) -> String {
     match rows.iter().filter(|row| !row.notes.is_empty()).count() {
         0 => String::new(),
-        marked => format!("Repeated names or links are marked in {}.", count(marked, "row")),
+        marked => format!(
+            "{} {} a note. Press a name to read it.",
+            count(marked, "row"),
+            plural(marked, "has", "have")
+        ),
     }
 }
 

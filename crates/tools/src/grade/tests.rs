@@ -47,7 +47,7 @@ fn pastes_and_files_add_up_and_survive_a_reload() {
         Err(AlreadyAdded)
     );
     let rows = graded(&mut gradebook);
-    assert_eq!(status::of_class(&rows), "2 links are graded. 1 row cannot be read.");
+    assert_eq!(status::of_class(&rows), "2 submissions are graded. 1 cannot be read.");
     assert_eq!(gradebook.csv().strip_prefix('\u{feff}'), Some(&*gradebook.class.csv()));
 
     let (mut after, is_whole) = reloaded(&gradebook, usize::MAX);
@@ -62,7 +62,7 @@ fn a_link_that_is_pasted_twice_is_marked() {
     gradebook.add_paste(ALICE, "");
     gradebook.add_paste(ALICE, "");
     let rows = graded(&mut gradebook);
-    assert_eq!(status::of_repeats(&rows), "Repeated names or links are marked in 2 rows.");
+    assert_eq!(status::of_notes(&rows), "2 rows have a note. Press a name to read it.");
     let notes = rows[1].notes.join("; ");
     assert!(notes.contains("paste 1"), "{notes}");
 }

@@ -47,7 +47,7 @@ pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     page.run(PASTE, vec![quoted_mail(&zoe).into(), "".into()]).await;
     page.run(PASTE, vec!["my work".into(), format!("<a href=\"{bob}\">my work</a>").into()]).await;
     page.drop_file(&export).await;
-    sidebar.shows("3 links are graded.").await;
+    sidebar.shows("3 submissions are graded.").await;
 
     // The class survives a reload, a student's own link, and a visit to the bank.
     page.reload().await;

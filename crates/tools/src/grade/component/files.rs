@@ -2,8 +2,9 @@
 
 use crate::grade::source::Source;
 use js_sys::{Array, Promise, Reflect, Uint8Array};
-use raftbank_grade::{DecodeError, FILES_MAX, UNPACKED_BYTES_MAX, is_hidden};
-use raftbank_input::MAX_BYTES;
+use raftbank_grade::{
+    DecodeError, FILES_MAX, HEAD_BYTES, UNPACKED_BYTES_MAX, bytes_needed, is_hidden,
+};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File};
@@ -74,8 +75,7 @@ async fn read_within_limits(uploads: &[Upload]) -> Option<Vec<Source>> {
     for upload in uploads.iter().filter(|upload| !is_hidden(&upload.path[upload.top().len()..])) {
         let bytes = upload.bytes().await;
         let source = Source::of_file(&upload.path, bytes.as_deref());
-        // A ZIP file in a folder counts with its unpacked text.
-        room = room.checked_sub(source.size().max(bytes.map_or(0, |bytes| bytes.len())))?;
+        room = room.checked_sub(source.size())?;
         files.push(source);
     }
     Some(files)
@@ -86,9 +86,18 @@ impl Upload {
         self.path.split('/').next().unwrap_or_default()
     }
 
-    /// Reads the file up to one byte past the size limit: enough to tell that it is too large.
+    /// Reads as much of the file as grading needs.
     async fn bytes(&self) -> Option<Vec<u8>> {
-        let start = self.file.as_ref()?.slice_with_f64_and_f64(0.0, MAX_BYTES as f64 + 1.0).ok()?;
+        let head = self.first_bytes(HEAD_BYTES).await?;
+        if head.len() < HEAD_BYTES {
+            Some(head)
+        } else {
+            self.first_bytes(bytes_needed(&head)).await
+        }
+    }
+
+    async fn first_bytes(&self, count: usize) -> Option<Vec<u8>> {
+        let start = self.file.as_ref()?.slice_with_f64_and_f64(0.0, count as f64).ok()?;
         Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
     }
 }

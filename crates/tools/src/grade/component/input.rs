@@ -29,7 +29,7 @@ pub(super) fn field(field: &NodeRef, is_empty: bool, link: &Scope<GradePage>) ->
                     <p>{ "A student answers questions, presses “Hand in your answers”, and sends you one link." }</p>
                     <dl>
                         { for KINDS.map(|(kind, how)| html! { <div><dt>{ kind }</dt><dd>{ how }</dd></div> }) }
-                        <div><dt>{ "A folder or ZIP file" }</dt><dd>{ format!("from Moodle or Canvas, up to {} MB unpacked", UNPACKED_BYTES_MAX >> 20) }</dd></div>
+                        <div><dt>{ "A folder or ZIP file" }</dt><dd>{ format!("from Moodle or Canvas, with up to {} MB of text", UNPACKED_BYTES_MAX >> 20) }</dd></div>
                     </dl>
                 </div>
             }

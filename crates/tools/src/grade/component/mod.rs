@@ -123,9 +123,10 @@ pub(crate) enum Message {
 impl Results {
     fn of(Gradebook { class, .. }: &Gradebook) -> Self {
         let (done, links) = class.progress();
+        let rows = class.rows();
         Self {
-            rows: class.rows(),
-            table: class.table(),
+            table: raftbank_grade::overview(&rows),
+            rows,
             remarks: class.remarks(),
             questions: if done == links { class.questions() } else { Vec::new() },
             done,

@@ -33,7 +33,7 @@ pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
         _ if lacks_lessons => (NO_LESSONS.to_owned(), WHY_LESSONS.to_owned()),
         Some(row) => status::of_student(row),
         None if page.class.sources.is_empty() => (WELCOME.to_owned(), String::new()),
-        None => (status::of_class(&results.rows), status::of_repeats(&results.rows)),
+        None => (status::of_class(&results.rows), status::of_notes(&results.rows)),
     };
     html! {
         <aside class="sidebar" aria-label="Sidebar">

@@ -8,12 +8,10 @@ use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;
 
-// The positions of four columns. The grader has the core path and the notes last, after those of a
-// form.
-const NAME: usize = 1;
-const RESULT: usize = 3;
-const CORE_PATH: usize = 4;
-const NOTES: usize = 5;
+// The positions of the first columns. That of the notes is there only if a row has one.
+const NAME: usize = 0;
+const RESULT: usize = 1;
+const NOTES: usize = 2;
 
 /// Renders the first `rows_shown` rows of the class.
 pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage>) -> Html {
@@ -21,17 +19,10 @@ pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage
         return Html::default();
     }
 
-    // Those two move next to the result, where a wide form cannot push them out of view.
-    let has_notes = results.rows.iter().any(|row| !row.notes.is_empty());
-    let arrange = |cells: &[String]| {
-        let mut cells = cells.to_vec();
-        cells[CORE_PATH..].rotate_right(1 + usize::from(has_notes));
-        cells
-    };
-    let heading: Rc<[String]> = arrange(&results.table.heading).into();
+    let heading: Rc<[String]> = results.table.heading.as_slice().into();
     let rows =
         results.rows.iter().zip(&results.table.cells).take(rows_shown).map(|(row, cells)| {
-            html! { <ClassRow heading={heading.clone()} row={row.clone()} cells={arrange(cells)} /> }
+            html! { <ClassRow heading={heading.clone()} row={row.clone()} cells={cells.clone()} /> }
         });
     html! {
         <>
@@ -56,38 +47,44 @@ struct RowProps {
     cells: Vec<String>,
 }
 
-/// One submission's row. Pressing the name shows the student's lessons below it.
+/// One submission's row. Its cells are cut to one line until the name is pressed, which also shows
+/// its source, its notes and its lessons.
 #[component]
 fn ClassRow(RowProps { heading, row, cells }: &RowProps) -> Html {
     let is_open = use_state(|| false);
     let toggle = on(is_open.clone(), |is_open, _: MouseEvent| is_open.set(!**is_open));
-    let is_graded = matches!(row.state, State::Graded(_));
+    let is_waiting = row.state == State::Waiting;
     let cells = heading.iter().zip(cells).enumerate().map(|(position, (column, text))| {
         let is_notes = position == NOTES && !row.notes.is_empty();
         match position {
-            NAME if is_graded => html! {
+            NAME if !is_waiting => html! {
                 <th scope="row">
                     <button aria-expanded={is_open.to_string()} onclick={&toggle}>
                         { Icon::Onward.view() }
-                        if text.is_empty() { <i>{ "no name" }</i> } else { { text } }
+                        if text.is_empty() { <i>{ "no name" }</i> } else { <span>{ text }</span> }
                     </button>
                 </th>
             },
             NAME => html! { <th scope="row">{ text }</th> },
             RESULT => {
-                let is_waiting = row.state == State::Waiting;
                 let class = classes!("grade-result", (!row.is_fully_read()).then_some("is-unreadable"), is_waiting.then_some("is-waiting"));
-                html! { <td {class}>{ text }</td> }
+                html! { <td {class}><span>{ text }</span></td> }
             }
             // A phone has no room for columns, and puts the heading before each cell.
-            _ => html! { <td class={classes!(is_notes.then_some("grade-notes"))} data-heading={column.clone()}>{ text }</td> },
+            _ => html! { <td class={classes!(is_notes.then_some("grade-notes"))} data-heading={column.clone()}>if !text.is_empty() { <span>{ text }</span> }</td> },
         }
     });
     html! {
         <>
-            <tr>{ for cells }</tr>
-            if *is_open && is_graded {
-                <tr class="grade-opened"><td colspan={heading.len().to_string()}>{ lessons(row) }</td></tr>
+            <tr class={classes!(is_open.then_some("is-open"))}>{ for cells }</tr>
+            if *is_open {
+                <tr class="grade-opened">
+                    <td colspan={heading.len().to_string()}>
+                        <p>{ &row.source }</p>
+                        { for row.notes.iter().map(|note| html! { <p class="grade-notes">{ raftbank_text::sentence(note) }</p> }) }
+                        { lessons(row) }
+                    </td>
+                </tr>
             }
         </>
     }
