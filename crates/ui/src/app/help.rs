@@ -90,7 +90,7 @@ pub(crate) fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
     };
     let body = html! {
         <>
-            <p class="note">{ "A disc is a server, and the hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
+            <p class="note">{ "A circle is a server, and the hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
             <p class="note"><b>{ "Press a server" }</b>{ " to crash it, cut it off, join it to another group or inspect it. You can also drag it, or hold Shift and press the arrows." }</p>
             <p class="note"><b>{ "In a partition," }</b>{ " each group is one island, which is amber if it has no majority." }</p>
             <p class="note"><b>{ "The blockchain" }</b>{ " runs along the bottom. Each block shows its payments, its hash and its parent’s hash." }</p>
