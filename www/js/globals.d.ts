@@ -1,5 +1,19 @@
 // What the scripts offer to each other and to the page's WebAssembly.
 
+/** A write to the store of written work. It stands for its visit's earlier writes to that key too. */
+type WorkWrite = [visit: string, time: number];
+
+interface WorkHistory {
+  /** The write that made the version, or those that were merged into it, newest first. */
+  writes: WorkWrite[];
+  /** The writes that those continue. */
+  seen: WorkWrite[];
+}
+
+/** Earlier releases stored no history. */
+type StoredWorkVersion = { key: string; text: string; time: number } & Partial<WorkHistory>;
+type WorkVersion = Required<StoredWorkVersion>;
+
 interface Window {
   /** Whether another tab holds the bank. */
   raftbankIsElsewhere: Promise<boolean>;
@@ -23,12 +37,27 @@ interface Window {
     read(after: number): Promise<[isFullCopy: boolean, ...keysAndValues: (string | null)[]][]>;
     write(number: number, since: number, keys?: string[]): Promise<unknown>;
   };
+  /** Shows an alert in place of the last one, and returns it. */
+  raftbankStorageAlert(headline: string, advice: string): HTMLElement;
+  raftbankWorkVersions: {
+    parse(stored: StoredWorkVersion): WorkVersion;
+    /** Returns the version that this visit writes after it has read `previous`. */
+    next(key: string, text: string, previous?: WorkVersion): WorkVersion;
+    /** Whether `version` is `other`, or was written in sight of it. */
+    continues(version: WorkVersion, other: WorkVersion): boolean;
+    /** `displaced` has what must be merged into other keys, because this one has no place for it. */
+    merge(one: WorkVersion, other: WorkVersion): { merged: WorkVersion; displaced: WorkVersion[] };
+  };
   /** `get` and `set` throw if the browser refuses. */
   raftbankWork: {
     /** Brings back what localStorage has lost. It never rejects. */
     recover(): Promise<void>;
     get(key: string): string | undefined;
     set(key: string, text: string): void;
+    /** Brings localStorage and IndexedDB up to date with each other, and resolves with whether that worked. */
+    synchronise(): Promise<boolean>;
+    /** Shows an alert unless the writes of a deletion were accepted, and reach both places. */
+    reportDeletion(isAccepted: boolean): Promise<void>;
   };
   /** Lists the files of a drop or a paste, also those in its folders. It gives up on a folder beyond `limit` files. */
   raftbankDroppedFiles(transfer: DataTransfer, limit: number): Promise<[path: string, file?: File][]>;

@@ -20,8 +20,9 @@ impl Format for Scripts {
         link_code(script)
     }
 
-    fn from_line(code: &str) -> Option<String> {
-        script_of_link(code).ok()
+    /// Reads a link's code, or the JSON string that the store adds when it merges two drafts.
+    fn from_line(line: &str) -> Option<String> {
+        serde_json::from_str(line).ok().or_else(|| script_of_link(line).ok())
     }
 
     fn is_built_in(script: &str) -> bool {
@@ -114,6 +115,15 @@ pub(super) mod tests {
         assert_eq!(drafts.all(), [script("b")]);
         drafts.keep(&script("a"), None);
         assert_eq!(drafts.all(), [script("a"), script("b")]);
+    }
+
+    #[test]
+    fn a_script_that_the_store_has_displaced_is_listed_and_can_be_deleted() {
+        let storage = Shared::default();
+        storage.set(Scripts::EARLIER_KEY, &serde_json::to_string(&*script("a")).unwrap());
+        assert_eq!(tab(&storage).all(), [script("a")]);
+        tab(&storage).delete(&script("a"));
+        assert_eq!(storage.get(Scripts::EARLIER_KEY).unwrap(), "");
     }
 
     proptest! {

@@ -83,6 +83,14 @@ impl Progress {
             let (step, steps) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
             Some(LessonProgress { lesson, step, steps, is_done: words.next() == Some("done") })
         };
-        Self { lessons: text.lines().filter_map(read).collect(), has_records: false }
+        // After a merge in the store a lesson can have two lines, of which the first is the newer.
+        let mut lessons: Vec<LessonProgress> = Vec::new();
+        for record in text.lines().filter_map(read) {
+            match lessons.iter_mut().find(|newer| newer.lesson.name == record.lesson.name) {
+                Some(newer) => newer.is_done |= record.is_done,
+                None => lessons.push(record),
+            }
+        }
+        Self { lessons, has_records: false }
     }
 }
