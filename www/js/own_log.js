@@ -1,7 +1,7 @@
 // The files of somebody's own Raft: keeps them, has them read, and takes them over from the command
 // line. See crates/tools/src/log_viewer.
 window.raftbankOwnLog = (() => {
-  const { result, connect } = window.raftbankIndexedDb;
+  const { result, connect, inTime } = window.raftbankIndexedDb;
   const [FILES, WORDING] = [0, 1];
   /** @param {IDBTransactionMode} mode */
   const store = async (mode) =>
@@ -32,6 +32,25 @@ window.raftbankOwnLog = (() => {
     return { files, wording: JSON.stringify({ words, patterns }) };
   }
 
+  /**
+   * Replaces the stored files. What is too large is refused when all is written.
+   * @param {File[]} files
+   * @param {string} wording
+   */
+  async function replace(files, wording) {
+    const log = await inTime(store("readwrite"));
+    const written = new Promise((resolve, reject) => {
+      log.transaction.oncomplete = resolve;
+      log.transaction.onabort = () => reject(log.transaction.error);
+    });
+    log.clear();
+    if (files.length > 0) {
+      log.put(files, FILES);
+      log.put(wording, WORDING);
+    }
+    return written;
+  }
+
   return {
     async first() {
       const folder = token;
@@ -53,20 +72,13 @@ window.raftbankOwnLog = (() => {
       }
     },
 
-    // Without files it forgets those that it has. What is too large is refused when all is written.
-    async write(files, wording) {
-      const log = await store("readwrite");
-      const written = new Promise((resolve, reject) => {
-        log.transaction.oncomplete = resolve;
-        log.transaction.onabort = () => reject(log.transaction.error);
-      });
-      log.clear();
-      if (files.length > 0) {
-        log.put(files, FILES);
-        log.put(wording, WORDING);
+    // Without files it forgets those that it has. The viewer itself reports files that were not kept.
+    write: (files, wording) => replace(files, wording).catch((error) => {
+      if (files.length === 0) {
+        window.raftbankStorageAlert("The browser may still have a copy of the log.", "Load the page again, and close the log if it returns.");
       }
-      return written;
-    },
+      throw error;
+    }),
 
     analyze(module, files, wording, hear) {
       const worker = new Worker("log-worker.js", { type: "module" });

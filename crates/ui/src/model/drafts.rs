@@ -4,6 +4,7 @@
 //! because the visitor has opened a link, pasted over it or used a second tab, that one moves to the
 //! list of earlier texts first. Only [`Drafts::delete`] removes a text.
 
+use crate::platform::deletion;
 use crate::platform::work::WorkStore;
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -99,12 +100,35 @@ impl<F: Format, S: WorkStore> Drafts<F, S> {
         }
     }
 
+    /// Deletes a text. The page says so if that fails.
     pub fn delete(&mut self, text: &str) {
+        deletion::report(self.remove(text));
+    }
+
+    /// Returns whether the text is gone.
+    pub(crate) fn remove(&mut self, text: &str) -> bool {
         self.unsaved.retain(|unsaved| **unsaved != *text);
         self.remove_earlier(text);
         if self.store.get(F::LAST_KEY).as_deref() == Some(text) {
             self.store.set(F::LAST_KEY, F::TEMPLATE);
         }
+        !self.all().iter().any(|kept| **kept == *text)
+    }
+
+    /// Adds the [former texts](Format::former_texts) that the list of earlier ones lacks, so that
+    /// nothing is stored out of the visitor's reach.
+    pub(crate) fn list_former_texts(&self) {
+        let mut unlisted = F::former_texts(&self.store);
+        unlisted.retain(|text| Self::holds_work(text) && !self.has(text));
+        if !unlisted.is_empty() {
+            let mut lines = self.earlier_lines();
+            lines.extend(unlisted.iter().map(|text| F::to_line(text)));
+            self.store.set(F::EARLIER_KEY, &lines.join("\n"));
+        }
+    }
+
+    pub(crate) fn store(&self) -> &S {
+        &self.store
     }
 
     /// Returns whether the text was stored. The writes are ordered so that nothing is lost if the

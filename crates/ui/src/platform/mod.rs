@@ -7,6 +7,7 @@ pub mod browser;
 pub(super) mod compression;
 #[cfg(target_arch = "wasm32")]
 pub mod crash_journal;
+pub(crate) mod deletion;
 pub mod screen_size;
 pub mod work;
 #[cfg(target_arch = "wasm32")]

@@ -134,7 +134,8 @@ impl Component for ChangePage {
             Message::Edit(script) => self.edit(&script, context),
             Message::Delete(script) => {
                 self.drafts.delete(&script);
-                self.deleted = Some(script);
+                self.deleted = Some(script).filter(|script| !self.drafts.has(script));
+                self.replaced.take_if(|script| !self.drafts.has(script));
                 self.next_focus = Some(menu::LIST);
             }
             Message::Restore => {

@@ -20,6 +20,8 @@ extern "C" {
     fn get(this: &Store, key: &str) -> Result<Option<String>, JsValue>;
     #[wasm_bindgen(method, catch)]
     fn set(this: &Store, key: &str, text: &str) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, js_name = reportDeletion)]
+    fn report_deletion(this: &Store, is_accepted: bool);
 }
 
 #[derive(Clone, Copy, Default)]
@@ -31,6 +33,14 @@ impl BrowserStore {
         if let Some(recovered) = STORE.with(|store| store.as_ref().map(Store::recover)) {
             let _ = JsFuture::from(recovered).await;
         }
+    }
+
+    pub(crate) fn report_deletion(is_accepted: bool) {
+        STORE.with(|store| {
+            if let Some(store) = store {
+                store.report_deletion(is_accepted);
+            }
+        });
     }
 }
 

@@ -1,8 +1,9 @@
 //! The lesson editor: a text area with live syntax checking and a language reference.
 
+use super::deletion;
 use crate::features::learn::Learn;
 use crate::features::learn::editor::Problem;
-use crate::features::learn::editor::drafts::Document;
+use crate::features::learn::editor::drafts::{Deletion, Document};
 use crate::features::learn::editor::reference::{SECTIONS, Section};
 use crate::model::command::Command;
 use crate::platform::browser::{self, BrowserStore};
@@ -82,6 +83,14 @@ pub(crate) fn Editor(props: &Props) -> Html {
         })
     });
 
+    let on_delete =
+        on((shown.setter(), is_changed.setter()), |(shown, is_changed), which: Deletion| {
+            is_changed.set(true);
+            update(shown, |document| document.delete(which));
+        });
+    let saved = DOCUMENT.with_borrow(|document| document.drafts.all());
+    let deleting = deletion::use_controls(saved.len(), saved.contains(draft), on_delete);
+
     let syntax_error = || Problem::check_syntax(draft).map(Rc::new);
     let problem = if *is_changed { syntax_error() } else { learn.problem.clone() };
     // The line of the error is marked in the margin.
@@ -112,11 +121,13 @@ pub(crate) fn Editor(props: &Props) -> Html {
                 }
                 <p class="own">
                     <button type="button" class="button go" title="Ctrl+Enter" onclick={play.reform(|_: MouseEvent| ())}>{ "Play it" }</button>
-                    <button type="button" class="button" onclick={copy}>{ "Copy" }</button>
+                    <button type="button" id={deletion::NEIGHBOUR_ID} class="button" onclick={copy}>{ "Copy" }</button>
+                    { deleting.button }
                     if let Some(onclick) = restore {
                         <button type="button" class="why" {onclick}>{ "Restore the previous text" }</button>
                     }
                 </p>
+                { deleting.question }
             </header>
             <div class="text">
                 <div class="margin" ref={margin} aria-hidden="true">

@@ -1,5 +1,6 @@
 //! Renders the Learn page: the suggested lesson, the search, the tools, the core path and the chapters.
 
+mod deletion;
 mod editor;
 mod icon;
 
@@ -7,6 +8,7 @@ use super::progress::Progress;
 use super::{CORE_PATH, CorePath, Learn, Lesson, Resume, State, chapters, found, resume};
 use crate::features::palette::tools::{self, TOOLS};
 use crate::model::command::Command;
+use crate::model::hand_in::HandInCommand;
 use crate::model::queries::glossary;
 use crate::model::selection::Panel;
 use crate::text::typeset::typeset;
@@ -98,6 +100,9 @@ pub fn LearnPage(props: &Props) -> Html {
                     <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                     <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
+                    if learn.progress.latest().is_some() {
+                        <button type="button" class="why" onclick={ask_to_delete(send)}>{ "Delete your progress" }</button>
+                    }
                     if learn.has_open_lesson {
                         <button type="button" class="why" onclick={press(send, Command::EditLesson)}>{ "Edit the open lesson" }</button>
                     }
@@ -229,4 +234,13 @@ fn link(lesson: &Lesson, with_summary: bool, send: &Callback<Command>) -> Html {
             }
         </button>
     }
+}
+
+/// Leads to the question whether to delete the student's work, even if nothing can be handed in.
+fn ask_to_delete(send: &Callback<Command>) -> Callback<MouseEvent> {
+    let send = send.clone();
+    Callback::from(move |_| {
+        send.emit(Command::Show(Some(Panel::HandIn)));
+        send.emit(Command::HandIn(HandInCommand::Confirm(true)));
+    })
 }

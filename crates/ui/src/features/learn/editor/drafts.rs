@@ -3,6 +3,7 @@
 use super::TEMPLATE;
 use crate::compat::stored;
 use crate::model::drafts::{Drafts, Format};
+use crate::platform::deletion;
 use crate::platform::work::WorkStore;
 use std::rc::Rc;
 
@@ -18,6 +19,13 @@ impl Format for Lessons {
     }
 }
 
+/// The texts to delete.
+#[derive(Clone, Copy)]
+pub(crate) enum Deletion {
+    Shown,
+    All,
+}
+
 pub(crate) struct Document<S> {
     /// The text that is shown. It is nobody's work until it is edited.
     pub text: Rc<str>,
@@ -29,6 +37,7 @@ pub(crate) struct Document<S> {
 impl<S: WorkStore> Document<S> {
     pub(crate) fn load(store: S) -> Self {
         let drafts = Drafts::new(store);
+        drafts.list_former_texts();
         Self { text: drafts.last().unwrap_or(TEMPLATE.into()), drafts, opened: None }
     }
 
@@ -47,6 +56,24 @@ impl<S: WorkStore> Document<S> {
         if !self.opened.replace(text.clone()).is_some_and(|before| Rc::ptr_eq(&before, text)) {
             self.text = text.clone();
         }
+    }
+
+    /// Deletes texts from the store and from the editor. The page says so if that fails.
+    pub(crate) fn delete(&mut self, which: Deletion) {
+        let texts = match which {
+            Deletion::Shown => vec![self.text.clone()],
+            Deletion::All => self.drafts.all(),
+        };
+        let mut are_all_gone = true;
+        for text in texts {
+            let is_gone = stored::delete_lesson_draft(self.drafts.store(), &text)
+                && self.drafts.remove(&text);
+            if is_gone && text == self.text {
+                self.text = TEMPLATE.into();
+            }
+            are_all_gone &= is_gone;
+        }
+        deletion::report(are_all_gone);
     }
 
     pub(crate) fn restore(&mut self) {
@@ -96,6 +123,29 @@ mod tests {
         document.open(&"run".into());
         document.edit("run!");
         assert_eq!(restored(store, 5), ["C", "B", "A", "run!", "C"]);
+    }
+
+    #[test]
+    fn a_deleted_lesson_is_left_under_no_key_of_any_release() {
+        let store = &Store::default();
+        for (suffix, text) in [
+            ("-before", "secret A"),
+            ("-before-2", "secret B"),
+            ("-earlier", "\"secret B\""),
+            ("", "secret C"),
+        ] {
+            store.set(&format!("raftbank-draft{suffix}"), text);
+        }
+        let is_stored = |words| store.0.borrow().values().any(|text| text.contains(words));
+        let mut document = Document::load(store);
+        document.restore();
+        document.delete(Deletion::Shown);
+        assert_eq!(&*document.text, TEMPLATE);
+        assert!(!is_stored("secret B"));
+        assert_eq!(restored(store, 2), ["secret A", "secret C"]);
+
+        document.delete(Deletion::All);
+        assert!(!is_stored("secret"));
     }
 
     #[test]
