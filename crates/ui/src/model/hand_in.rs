@@ -18,7 +18,7 @@ pub struct HandInForm {
     pub(crate) is_copied: bool,
     /// A sentence on the link that was just added to this browser's work.
     pub(crate) restored: Option<String>,
-    /// A link under another name than this browser's, which is added only once that is confirmed.
+    /// A link that waits until the student has said whose the work in this browser is.
     pub(crate) offered: Option<OfferedLink>,
     /// Whether the page is in a frame, which is no safe place for work.
     pub(crate) is_in_frame: bool,
@@ -31,8 +31,9 @@ pub struct HandInForm {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OfferedLink {
-    pub name: String,
     pub json: String,
+    /// Paragraphs on the work in this browser and in the link, and on what a merge would replace.
+    pub forecast: Vec<String>,
 }
 
 /// A change in the panel.
@@ -41,11 +42,13 @@ pub enum HandInCommand {
     Name(String),
     /// Shows or hides the question whether to delete all work.
     Confirm(bool),
-    /// Deletes the name, the answers, the solutions and the progress, for the next student.
+    /// Deletes the name, the answers, the solutions and the progress, for the next student. A link
+    /// that waits is then restored.
     Delete,
-    /// Opens the panel, and adds the work in this JSON of the student's own link.
+    /// Opens the panel, and adds the work in this JSON of the student's own link. If the browser
+    /// has other work, it asks first.
     Restore(String),
-    /// Answers the question whether a link under another name is the student's own.
+    /// Answers the question whether to merge a link with the work in this browser.
     Accept(bool),
 }
 

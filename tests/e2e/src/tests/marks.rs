@@ -34,6 +34,8 @@ pub async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     answer_terms(page, bobs_laptop, RIGHT).await;
     page.go(&from_phone.replace(bobs_phone, bobs_laptop)).await;
     sidebar.button("Restore my work").click().await;
+    sidebar.shows("already has work on 2 lessons, without a name").await;
+    sidebar.button("Yes, merge them").click().await;
     sidebar.shows("Your link is merged").await;
     let bob = hand_in_from_learn(page, "").await;
 

@@ -1,7 +1,7 @@
 //! Renders the panel in which a student hands in their work.
 
 use crate::model::command::Command;
-use crate::model::hand_in::{Delivery, HandInCommand, HandInForm};
+use crate::model::hand_in::{Delivery, HandInCommand, HandInForm, OfferedLink};
 use crate::platform::browser;
 use crate::widgets::close_button;
 use crate::widgets::press::{press, value_of};
@@ -14,17 +14,57 @@ pub(crate) fn panel(form: &HandInForm, is_phone: bool, send: &Callback<Command>)
     let close = if form.is_from_learn { Command::Learn } else { Command::Show(None) };
     let row =
         |(title, status): &(String, String)| html! { <li>{ title }<span>{ status }</span></li> };
+    let (headline, body, list) = match &form.offered {
+        Some(offered) => {
+            ("Is the work in this browser yours?", offer(offered, form, send), "In this browser")
+        }
+        None => (
+            "Hand in all your work with one link.",
+            handing_in(form, is_phone, send),
+            "In the link",
+        ),
+    };
     html! {
         <div class="hand-in">
             <p class="overline"><b>{ "Homework" }</b>{ close_button(press(send, close)) }</p>
-            <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ "Hand in all your work with one link." }</h1>
-            if let Some(offered) = &form.offered {
+            <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ headline }</h1>
+            { body }
+            if form.offered.is_some() {
+                <p class="same" aria-hidden="true"><b>{ list }</b></p>
+            }
+            <ul aria-label={list}>{ for form.rows.iter().map(row) }</ul>
+        </div>
+    }
+}
+
+/// Renders the choice between merging a link, and putting it in the place of the work here.
+fn offer(offered: &OfferedLink, form: &HandInForm, send: &Callback<Command>) -> Html {
+    let button = |label, class, command| choice(label, class, command, send);
+    html! {
+        <>
+            <div role="alert">{ for offered.forecast.iter().map(|text| html! { <p class="same">{ text }</p> }) }</div>
+            if form.is_confirming {
+                <div class="bank-question same" role="group" aria-label="Use only the link">
+                    <p role="alert">{ "This deletes the work in this browser, which its owner may not have handed in. To leave it alone, open your link in a private window instead." }</p>
+                    { button("Cancel", "button", HandInCommand::Confirm(false)) }
+                    { button("Delete it, and use the link", "button danger", HandInCommand::Delete) }
+                </div>
+            } else {
                 <div class="bank-question same" role="group" aria-label="Add the link">
-                    <p role="alert">{ format!("The link gives the name “{}”, but the work in this browser is by “{}”. Once merged, they can’t be separated.", offered.name, form.name) }</p>
-                    { choice("Cancel", "button", HandInCommand::Accept(false), send) }
-                    { choice("Both are mine", "button", HandInCommand::Accept(true), send) }
+                    { button("Yes, merge them", "button", HandInCommand::Accept(true)) }
+                    if form.can_delete {
+                        { button("No, use only the link", "button", HandInCommand::Confirm(true)) }
+                    }
+                    { button("Cancel", "button", HandInCommand::Accept(false)) }
                 </div>
             }
+        </>
+    }
+}
+
+fn handing_in(form: &HandInForm, is_phone: bool, send: &Callback<Command>) -> Html {
+    html! {
+        <>
             <p class="same" role="status">
                 if let Some(restored) = &form.restored { { restored }{ " " } }
                 { &form.summary }
@@ -36,8 +76,7 @@ pub(crate) fn panel(form: &HandInForm, is_phone: bool, send: &Callback<Command>)
             if form.can_delete {
                 { deletion(form, send) }
             }
-            <ul aria-label="In the link">{ for form.rows.iter().map(row) }</ul>
-        </div>
+        </>
     }
 }
 
@@ -85,7 +124,7 @@ fn deletion(form: &HandInForm, send: &Callback<Command>) -> Html {
                 { button("Delete them", "button danger", HandInCommand::Delete) }
             </div>
         } else {
-            <p class="same">{ "Not your work? " }{ button("Delete these answers", "why", HandInCommand::Confirm(true)) }</p>
+            <p class="same">{ "Not your work? " }{ button(if form.rows.is_empty() { "Delete the progress" } else { "Delete these answers" }, "why", HandInCommand::Confirm(true)) }</p>
         }
     }
 }

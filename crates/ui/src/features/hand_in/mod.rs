@@ -6,6 +6,7 @@
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 pub(crate) mod marking;
+pub(crate) mod restoring;
 pub(crate) mod workbook;
 
 use crate::model::hand_in::HandInForm;
@@ -29,12 +30,7 @@ impl HandInForm {
         self.rows = records.iter().map(|record| (typeset(&record.title), status(record))).collect();
 
         let lessons: Vec<_> = records.iter().map(|record| record.work.clone()).collect();
-        let solved = lessons.iter().filter(|work| work.solution.is_some()).count();
-        let holds = match (lessons.len() - solved, solved) {
-            (read, 0) => count(read, "lesson"),
-            (0, solved) => count(solved, "challenge"),
-            (read, solved) => [count(read, "lesson"), count(solved, "challenge")].join(" and "),
-        };
+        let holds = contents(records);
         self.summary = if lessons.is_empty() {
             "There is nothing to hand in yet. Answer a question or solve a challenge, outside \
              presentation mode."
@@ -55,6 +51,16 @@ impl HandInForm {
         let characters = self.link.as_ref().map(String::len).filter(|length| *length > SHORT)?;
         let characters = thousands(characters as u64);
         Some(format!("{characters} characters. Some apps cut such a link; a file is safer."))
+    }
+}
+
+/// Counts the lessons and the solved challenges, in words.
+fn contents(records: &[Record]) -> String {
+    let solved = records.iter().filter(|record| record.work.solution.is_some()).count();
+    match (records.len() - solved, solved) {
+        (read, 0) => count(read, "lesson"),
+        (0, solved) => count(solved, "challenge"),
+        (read, solved) => [count(read, "lesson"), count(solved, "challenge")].join(" and "),
     }
 }
 

@@ -28,6 +28,10 @@ pub(crate) struct Record {
 }
 
 impl Workbook {
+    /// The keys under which any release has stored answers or solutions.
+    pub(crate) const KEYS: [&str; 3] =
+        [KEY, stored::homework::ANSWERS_KEY, stored::homework::FINISHED_KEY];
+
     /// Reads the stored records, with those of earlier releases.
     pub(crate) fn load(store: &dyn WorkStore) -> Self {
         let text = store.get(KEY).unwrap_or_default();
@@ -42,12 +46,6 @@ impl Workbook {
             stored.lines().filter(|line| Record::from_line(line).is_none()).map(str::to_owned);
         let own = self.0.iter().map(|record| serde_json::to_string(record).expect("it has no map"));
         store.set(KEY, &own.chain(foreign).collect::<Vec<_>>().join("\n"))
-    }
-
-    pub(crate) fn delete(store: &dyn WorkStore) {
-        for key in [KEY, stored::homework::ANSWERS_KEY, stored::homework::FINISHED_KEY] {
-            store.set(key, "");
-        }
     }
 
     pub(crate) fn records(&self) -> &[Record] {

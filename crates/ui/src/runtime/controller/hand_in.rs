@@ -2,15 +2,15 @@
 
 use super::homework::HomeworkState;
 use super::{Controller, Effect};
+use crate::features::hand_in::restoring::LinkedWork;
 use crate::features::hand_in::workbook::{Record, Workbook};
 use crate::features::learn::progress::Progress;
 use crate::model::hand_in::{HandInCommand, HandInForm, OfferedLink};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
-use crate::platform::work::PROGRESS_KEY;
+use crate::platform::deletion;
+use crate::platform::work::{self, PROGRESS_KEY};
 use raftbank_engine::scenario::library::{Chapter, Entry};
-use raftbank_engine::scenario::{HandIn, HomeworkParts};
-use raftbank_text::count;
 use std::rc::Rc;
 
 const NAME_KEY: &str = "raftbank-student";
@@ -33,42 +33,53 @@ impl Controller {
             HandInCommand::Name(name) => self.homework.unsaved_name = Some(name),
             HandInCommand::Confirm(is_confirming) => form.is_confirming = is_confirming,
             HandInCommand::Delete if was_confirming && form.can_delete => {
-                // On a shared computer, a student makes room for their own link in this way.
-                let offered = form.offered.take();
                 form.restored = None;
-                self.delete_work();
-                offered.inspect(|offered| self.restore_work(&offered.json));
-            }
-            HandInCommand::Delete => {}
-            HandInCommand::Restore(json) => match other_name(form, &json) {
-                Some(name) => form.offered = Some(OfferedLink { name, json }),
-                None => self.restore_work(&json),
-            },
-            HandInCommand::Accept(is_own) => {
-                if let Some(offered) = form.offered.take().filter(|_| is_own) {
-                    self.restore_work(&offered.json);
+                // On a shared computer, a student makes room for their own link in this way.
+                let offered = form.offered.clone();
+                if self.delete_work() {
+                    self.accept_offer(offered);
                 }
             }
+            HandInCommand::Delete => {}
+            HandInCommand::Restore(json) => self.offer_link(json),
+            HandInCommand::Accept(true) => {
+                let offered = form.offered.take();
+                self.accept_offer(offered);
+            }
+            HandInCommand::Accept(false) => form.offered = None,
         }
         self.update_hand_in();
     }
 
-    /// Merges the work in a link with that in this browser.
-    fn restore_work(&mut self, json: &str) {
-        let HomeworkParts { name, lessons } = match HomeworkParts::from_json(json) {
-            Ok(parts) => parts,
-            Err(why) => return self.show_notice(&format!("The link cannot be read: {why}")),
-        };
-        if self.student_name().trim().is_empty() || self.homework.workbook.records().is_empty() {
-            self.homework.unsaved_name = Some(name);
+    /// Restores a link, or asks first if the work in this browser may be somebody else's.
+    fn offer_link(&mut self, json: String) {
+        match LinkedWork::from_json(&json) {
+            Ok(link) if link.needs_consent(&self.homework.workbook, &self.student_name()) => {
+                if let Some(form) = self.hand_in_form() {
+                    form.offered = Some(OfferedLink { json, forecast: Vec::new() });
+                }
+            }
+            Ok(link) => self.restore_work(&link),
+            Err(why) => self.show_notice(&format!("The link cannot be read: {why}")),
         }
+    }
 
-        // This browser's solutions go first: they were seen to win.
-        let in_link = lessons.len();
-        let records: Vec<Record> =
-            lessons.into_iter().flatten().filter_map(Record::of_work).collect();
-        let unread = in_link - records.len();
-        self.homework.unsaved = [self.homework.workbook.records(), &records].concat();
+    fn accept_offer(&mut self, offered: Option<OfferedLink>) {
+        if let Some(offered) = offered
+            && let Ok(link) = LinkedWork::from_json(&offered.json)
+        {
+            self.restore_work(&link);
+        }
+    }
+
+    /// Merges the work in a link with that in this browser.
+    fn restore_work(&mut self, link: &LinkedWork) {
+        self.sync_homework();
+        if self.student_name().trim().is_empty() || self.homework.workbook.records().is_empty() {
+            self.homework.unsaved_name = Some(link.name.clone());
+        }
+        let outcome = link.outcome(&self.homework.workbook);
+        self.homework.unsaved = link.merged_with(&self.homework.workbook).records().to_vec();
         self.sync_homework();
 
         let completed = self.homework.workbook.records().iter().filter_map(Record::completed);
@@ -78,25 +89,25 @@ impl Controller {
             self.note_progress(lesson, 0, 0, true);
         }
         if let Some(form) = self.hand_in_form() {
-            let except = match unread {
-                0 => String::new(),
-                _ => format!(", except for {} that can’t be read", count(unread, "lesson")),
-            };
-            form.restored = Some(format!("Your link is merged with the work here{except}."));
+            form.offered = None;
+            form.restored = Some(outcome);
         }
     }
 
-    fn delete_work(&mut self) {
-        let store = self.platform.work();
-        store.set(PROGRESS_KEY, "");
-        store.set(NAME_KEY, "");
-        Workbook::delete(store);
+    /// Returns whether the work is gone. The page says so if it is not.
+    fn delete_work(&mut self) -> bool {
+        let is_deleted = student_keys().all(|key| work::clear(self.platform.work(), key));
+        deletion::report(is_deleted);
+        if !is_deleted {
+            return false;
+        }
         self.homework = HomeworkState::default();
         self.lessons.progress = Progress::default();
         // The open lesson still shows the last student's answers or moves.
         if self.lesson().is_some() {
             self.close_imported();
         }
+        true
     }
 
     /// Returns the contents of the panel, while it is open.
@@ -117,9 +128,16 @@ impl Controller {
         form.name = self.student_name();
         let missing = self.won_without_record();
         let json = form.fill(self.homework.workbook.records(), &missing);
-        form.can_delete = can_store && (!form.rows.is_empty() || !missing.is_empty());
+        let is_stored = student_keys().any(|key| work::has_text(self.platform.work(), key));
+        form.can_delete = can_store && (is_stored || !form.rows.is_empty() || !missing.is_empty());
         form.warnings.extend(self.keeping().warning().map(str::to_owned));
         form.is_in_frame = self.keeping().is_frame();
+        // Another tab can change the work while the question is open.
+        if let Some(offered) = &mut form.offered
+            && let Ok(link) = LinkedWork::from_json(&offered.json)
+        {
+            offered.forecast = link.forecast(&self.homework.workbook, &form.name);
+        }
 
         // A link is never shown for other contents than the panel's.
         if json != form.json {
@@ -157,9 +175,8 @@ impl Controller {
     }
 }
 
-/// Returns the name in a link, if this browser has work under another one.
-fn other_name(form: &HandInForm, json: &str) -> Option<String> {
-    let name = HomeworkParts::from_json(json).ok()?.name;
-    let differs = HandIn::comparable_name(&name) != HandIn::comparable_name(&form.name);
-    (form.has_name() && !form.rows.is_empty() && differs).then_some(name)
+/// Lists the keys of all that is stored about a student. The name is last, so that a deletion which
+/// fails midway leaves no answers without it.
+fn student_keys() -> impl Iterator<Item = &'static str> {
+    Workbook::KEYS.into_iter().chain([PROGRESS_KEY, NAME_KEY])
 }

@@ -321,3 +321,21 @@ fn only_a_confirmed_delete_clears_the_work_and_no_tab_brings_it_back() {
     other.finish(TERMS, 0);
     assert_eq!(controller.handed_in()[0].answers, [Some(0)]);
 }
+
+#[test]
+fn progress_without_an_answer_can_be_deleted() {
+    let browser = Browser::default();
+    browser.open(Display::Page).open_lesson(TERMS, 1);
+    let mut controller = browser.open(Display::Page);
+    assert!(controller.open_panel().can_delete);
+    controller.edit(HandInCommand::Confirm(true));
+    assert!(!controller.edit(HandInCommand::Delete).can_delete);
+    assert_eq!(browser.open(Display::Page).lessons.progress.latest(), None);
+}
+
+#[test]
+fn a_lesson_stays_done_when_the_store_has_merged_two_lines_about_it() {
+    let browser = Browser::default();
+    browser.set("raftbank-lessons", "terms 1 4\nterms 0 4 done");
+    assert_eq!(browser.open(Display::Page).lessons.progress.to_text(), "terms 1 4 done\n");
+}

@@ -13,6 +13,70 @@ fn link(controller: &mut Controller, name: &str) -> HandInCommand {
     HandInCommand::Restore(Homework::new(name, controller.handed_in()).to_json())
 }
 
+fn forecast(form: HandInForm) -> String {
+    form.offered.expect("the panel asks").forecast.join(" ")
+}
+
+/// Returns a browser in which Ben has chosen option 1 and typed no name, and the link of Cleo, who
+/// has later chosen option 0.
+fn shared_computer() -> (Browser, HandInCommand) {
+    let shared = Browser { unix_seconds: 100, ..Browser::default() };
+    let mut cleo = device(200);
+    for lesson in [TERMS, "paid_twice"] {
+        shared.open(Display::Page).finish(lesson, 1);
+        cleo.finish(lesson, 0);
+    }
+    (shared, link(&mut cleo, "Cleo"))
+}
+
+fn stored_answers(browser: &Browser) -> Vec<usize> {
+    let lessons = browser.open(Display::Page).handed_in();
+    lessons.into_iter().flat_map(|work| work.answers).flatten().collect()
+}
+
+#[test]
+fn other_work_is_described_before_it_is_merged_whatever_its_name() {
+    for (name, owner) in [("", "without a name"), ("Cleo", "under the name “Cleo”")] {
+        let (shared, restore) = shared_computer();
+        shared.set("raftbank-student", name);
+        let mut tab = shared.open(Display::Page);
+        let before = shared.preferences.borrow().clone();
+        let forecast = forecast(tab.edit(restore));
+        assert!(
+            forecast.contains(&format!("already has work on 2 lessons, {owner}")),
+            "{forecast}"
+        );
+        assert!(forecast.contains("replaces 2 answers from the link."), "{forecast}");
+        assert_eq!(*shared.preferences.borrow(), before);
+
+        let outcome = tab.edit(HandInCommand::Accept(true)).restored.unwrap();
+        assert!(outcome.contains("replaced 2 answers from the link"), "{outcome}");
+        assert_eq!(stored_answers(&shared), [1, 1]);
+    }
+}
+
+#[test]
+fn only_the_link_is_used_once_the_deletion_of_the_other_work_is_confirmed() {
+    let (shared, restore) = shared_computer();
+    let mut tab = shared.open(Display::Page);
+    tab.edit(restore.clone());
+    tab.edit(HandInCommand::Confirm(true));
+    assert_eq!(stored_answers(&shared), [1, 1]);
+    assert_eq!(tab.edit(HandInCommand::Delete).name, "Cleo");
+    tab.edit(HandInCommand::Delete);
+    assert_eq!(tab.edit(restore).offered, None, "the link holds all that is here");
+    assert_eq!(stored_answers(&shared), [0, 0]);
+}
+
+#[test]
+fn a_link_is_not_merged_with_work_that_could_not_be_deleted() {
+    let (shared, restore) = shared_computer();
+    let mut tab = Browser { is_full: true, ..shared }.open(Display::Page);
+    let asking = tab.edit(restore);
+    tab.edit(HandInCommand::Confirm(true));
+    assert_eq!(tab.edit(HandInCommand::Delete), asking);
+}
+
 #[test]
 fn two_devices_agree_on_the_earlier_answers_whichever_restores_the_others_link() {
     let (mut laptop, mut phone) = (device(100), device(200));
@@ -24,8 +88,11 @@ fn two_devices_agree_on_the_earlier_answers_whichever_restores_the_others_link()
 
     let (from_laptop, from_phone) = (link(&mut laptop, "ada "), link(&mut phone, "Ada"));
     laptop.edit(from_phone);
-    phone.edit(from_laptop.clone());
-    phone.edit(from_laptop);
+    laptop.edit(HandInCommand::Accept(true));
+    for _ in 0..2 {
+        phone.edit(from_laptop.clone());
+        phone.edit(HandInCommand::Accept(true));
+    }
     let lessons = phone.handed_in();
     assert_eq!(lessons, laptop.handed_in());
     assert_eq!(lessons[0].answers, [Some(1), Some(0)]);
@@ -50,7 +117,7 @@ fn a_link_under_another_name_is_merged_only_if_that_is_confirmed() {
     ada.finish(TERMS, 0);
     for (is_own, expected) in [(false, 0), (true, 1)] {
         ada.handed_in();
-        assert_eq!(ada.edit(link(&mut bob, "Bob")).offered.unwrap().name, "Bob");
+        assert!(forecast(ada.edit(link(&mut bob, "Bob"))).contains("1 answer from this browser"));
         ada.edit(HandInCommand::Accept(is_own));
         assert_eq!(ada.handed_in()[0].answers, [Some(expected)]);
     }

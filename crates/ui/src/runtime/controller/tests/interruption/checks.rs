@@ -5,6 +5,7 @@ use super::super::tab::Tab;
 use crate::features::invariants;
 use crate::features::run_kind::RunKind;
 use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};
+use crate::model::hand_in::HandInCommand;
 use crate::model::queries::losses;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
@@ -36,6 +37,7 @@ impl Memory {
             Command::Tamper(TamperCommand::Write) => self.has_tampered = true,
             Command::Story(LessonCommand::Answer(chosen)) => self.note_answer(tab, Some(*chosen)),
             Command::Story(LessonCommand::GiveUp) => self.note_answer(tab, None),
+            Command::HandIn(HandInCommand::Delete) => self.marks.clear(),
             _ => {}
         }
     }

@@ -1,9 +1,10 @@
 //! The flows, and the interruptions.
 
-use super::super::browser::act;
+use super::super::browser::{act, open};
 use super::super::tab::Tab;
 use super::visitor::Move::{self, *};
 use crate::features::attacks::Kind;
+use crate::features::hand_in::workbook::Record;
 use crate::features::settings::form::Field;
 use crate::model::command::{
     BanksCommand, Command, CompareCommand, LessonCommand, SearchCommand, SettingsCommand, Travel,
@@ -51,6 +52,8 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("a skipped question", &[QUESTION], &[Press("Skip, and"), Settle, Press("Back"), Press("Answer 0")]),
     flow("two lessons with one question", &[], &[Do("open a lesson", |_| with_crash("S3")), Press("Answer 0"), Do("open its variant", |_| with_crash("S2 S3")), Press("Answer 1")]),
     flow("restoring a link", &[QUESTION, Press("Answer 1")], &[Do("restore", own_link), Press("Close"), Press("Back"), Press("Answer 0")]),
+    flow("merging a link", ANSWERED, &[OTHER_LINK, Do("merge", |tab| reply(tab, HandInCommand::Accept(true))), Press("Close")]),
+    flow("using only a link", ANSWERED, &[OTHER_LINK, Do("use only the link", |tab| reply(tab, HandInCommand::Confirm(true))), Do("delete", |tab| reply(tab, HandInCommand::Delete))]),
     flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
     flow("a repair", &[Settle, PAY, Settle, Wait(1), TAMPER, FORGE, Press("Write to disk"), Press("Restart")], &[Press("Repair"), Wait(2), Wait(10), Press("Done")]),
@@ -131,6 +134,16 @@ const QUESTION: Move = Do("open a lesson", |tab| {
     (tab.controller.saved_lesson_name() != Some(lesson)).then_some(Command::Lesson(lesson))
 });
 
+const ANSWERED: &[Move] = &[QUESTION, Press("Answer 1")];
+
+/// Restores a link that lacks the answers in this browser.
+const OTHER_LINK: Move = Do("restore another link", |_| {
+    let mut other = open();
+    other.open_lesson("terms", 0);
+    let unanswered = Record::blank(other.player()).work;
+    Some(Command::HandIn(HandInCommand::Restore(Homework::new("Cleo", vec![unanswered]).to_json())))
+});
+
 const FORGE: Move = Do("type an amount", |tab| {
     matches!(tab.controller.page().sidebar, Sidebar::Tamper(_))
         .then(|| Command::Tamper(TamperCommand::Amount(0, "50".to_owned())))
@@ -156,6 +169,15 @@ fn with_crash(servers: &str) -> Option<Command> {
 fn own_link(tab: &Tab) -> Option<Command> {
     let lessons = tab.browser.open(Display::Page).handed_in();
     Some(Command::HandIn(HandInCommand::Restore(Homework::new("Ada", lessons).to_json())))
+}
+
+/// Answers the question about a link, if the panel shows it.
+fn reply(tab: &Tab, command: HandInCommand) -> Option<Command> {
+    let state = &tab.controller.screen.state;
+    let form = state.hand_in.as_ref().filter(|_| state.look.panel == Some(Panel::HandIn))?;
+    let is_offered =
+        form.offered.is_some() && form.is_confirming == (command == HandInCommand::Delete);
+    is_offered.then_some(Command::HandIn(command))
 }
 
 fn edit(tab: &Tab, field: Field, text: &str) -> Option<Command> {
