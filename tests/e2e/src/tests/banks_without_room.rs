@@ -126,6 +126,8 @@ pub async fn a_draft_that_is_not_stored_says_so(page: &Page) {
     text.fill("# One").await;
     assert!(!editor.text().await.contains("not saved"));
     assert_eq!(page.run(FILL_STORAGE, vec![]).await, true);
+    page.run(super::written_work::BLOCK_INDEXED_DB, vec![]).await;
+    page.run(super::written_work::WAIT_FOR_COPY, vec![]).await;
     text.fill("# A claim that is longer than the first").await;
     editor.shows("This text is not saved").await;
 

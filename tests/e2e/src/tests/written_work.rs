@@ -1,14 +1,24 @@
-//! Tests that answers, scripts, lesson drafts and the lab's logs outlive the loss of localStorage.
+//! Tests that answers, scripts, lesson drafts and the lab's logs outlive the loss of localStorage,
+//! and that deleted ones do not.
 
 use super::homework::{WRONG, answer_terms};
+use super::storage::FILL_STORAGE;
 use e2e::Page;
 
 const OWN_WORDS: &str = "my own words";
 
 /// Script that returns once all earlier writes to the copy in IndexedDB are complete.
-const WAIT_FOR_COPY: &str = "
+pub const WAIT_FOR_COPY: &str = "return raftbankWork.synchronise()";
+
+pub const BLOCK_INDEXED_DB: &str =
+    "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); }";
+
+/// Script that returns all that is in localStorage and in the copy, except for the filler.
+const READ_BOTH: &str = "
     const { connect, result } = raftbankIndexedDb;
-    return connect('raftbank-work', 'work').then((database) => result(database.transaction('work').objectStore('work').count()));";
+    return connect('raftbank-work', 'work')
+      .then((database) => result(database.transaction('work').objectStore('work').getAll()))
+      .then((copies) => JSON.stringify([copies, { ...localStorage, filler: '' }]));";
 
 pub async fn written_work_survives_a_killed_browser(page: &Page) {
     let profile = tempfile::tempdir().expect("there is a folder for temporary files");
@@ -23,16 +33,91 @@ pub async fn written_work_survives_a_killed_browser(page: &Page) {
 
 pub async fn written_work_survives_a_cleared_local_storage(page: &Page) {
     write_work(page).await;
+    clear_local_storage(page).await;
+    assert_work_is_kept(page).await;
+}
+
+pub async fn a_visit_without_the_copy_replaces_nothing(page: &Page) {
+    answer_terms(page, page.address(), WRONG).await;
+    write_lesson(page, OWN_WORDS).await;
+    page.run(WAIT_FOR_COPY, vec![]).await;
+    clear_local_storage(page).await;
+
+    let blocked = page.add_init_script(BLOCK_INDEXED_DB).await;
+    page.go(&format!("{}#lesson=who_may_lead", page.address())).await;
+    page.sidebar().button("No, S3 is behind").click().await;
+    write_lesson(page, "other words").await;
+    page.remove_init_script(blocked).await;
+
+    page.go_afresh(page.address()).await;
+    open_hand_in(page).await;
+    page.sidebar().shows("It holds 2 lessons").await;
+    open_editor(page).await;
+    let text = page.text_field("Text of the lesson");
+    assert_eq!(text.value().await, "# other words");
+    page.button("Restore the previous text").click().await;
+    page.wait_until("the first is back", async || text.value().await.contains(OWN_WORDS)).await;
+}
+
+pub async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) {
+    const AN_ANSWER: &str = "has_challenge";
+    page.region("Cluster").appears().await;
+    clear_local_storage(page).await;
+    page.run(FILL_STORAGE, vec![]).await;
+    answer_terms(page, page.address(), WRONG).await;
+    wait_until_stored(page, AN_ANSWER, true).await;
+
+    page.go_afresh(page.address()).await;
+    open_hand_in(page).await;
+    page.button("Delete these answers").click().await;
+    page.button("Delete them").click().await;
+    page.sidebar().shows("There is nothing to hand in").await;
+    wait_until_stored(page, AN_ANSWER, false).await;
+}
+
+pub async fn a_deletion_that_misses_the_copy_says_so_and_is_completed_later(page: &Page) {
+    write_lesson(page, OWN_WORDS).await;
+    page.text_field("Text of the lesson").fill("# other words").await;
+    page.run(WAIT_FOR_COPY, vec![]).await;
+    page.run(BLOCK_INDEXED_DB, vec![]).await;
+    page.button("Delete").click().await;
+    page.button("Delete all texts").click().await;
+    page.alert().shows("may still have a copy").await;
+    page.reload().await;
+    wait_until_stored(page, OWN_WORDS, false).await;
+}
+
+async fn wait_until_stored(page: &Page, words: &str, is_stored: bool) {
+    page.wait_until(&format!("“{words}” is stored: {is_stored}"), async || {
+        let stored = page.run(READ_BOTH, vec![]).await;
+        stored.as_str().is_some_and(|stored| stored.contains(words) == is_stored)
+    })
+    .await;
+}
+
+async fn clear_local_storage(page: &Page) {
     page.go(&format!("{}licences.html", page.address())).await;
     page.run("localStorage.clear()", vec![]).await;
-    assert_work_is_kept(page).await;
+}
+
+async fn open_hand_in(page: &Page) {
+    page.button("Learn").click().await;
+    page.named("Hand in your answers").click().await;
+}
+
+async fn open_editor(page: &Page) {
+    page.button("Learn").click().await;
+    page.button("Write a lesson").click().await;
+}
+
+async fn write_lesson(page: &Page, words: &str) {
+    open_editor(page).await;
+    page.text_field("Text of the lesson").fill(&format!("# {words}")).await;
 }
 
 async fn write_work(page: &Page) {
     answer_terms(page, page.address(), WRONG).await;
-    page.button("Learn").click().await;
-    page.button("Write a lesson").click().await;
-    page.text_field("Text of the lesson").fill(&format!("# {OWN_WORDS}")).await;
+    write_lesson(page, OWN_WORDS).await;
     page.go(&format!("{}#change", page.address())).await;
     page.text_field("The script").press(&format!("// {OWN_WORDS}")).await;
     page.go(&format!("{}#lab", page.address())).await;
@@ -47,8 +132,7 @@ async fn write_work(page: &Page) {
 async fn assert_work_is_kept(page: &Page) {
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
     page.sidebar().shows(&format!("Your first answer counts: “{WRONG}”")).await;
-    page.button("Learn").click().await;
-    page.button("Write a lesson").click().await;
+    open_editor(page).await;
     assert!(page.text_field("Text of the lesson").value().await.contains(OWN_WORDS));
     page.go(&format!("{}#change", page.address())).await;
     assert!(page.text_field("The script").value().await.contains(OWN_WORDS));
