@@ -33,15 +33,10 @@ struct Open {
 pub fn split(text: &str) -> Mailbox<'_> {
     // A message that was cut lacks its last boundary, and must not swallow those that follow.
     let lines = || (1..).zip(text.split_inclusive('\n'));
-    let boundaries: BTreeMap<&str, usize> = lines()
-        .filter(|(_, line)| line.starts_with("--"))
-        .map(|(number, line)| (line, number))
-        .collect();
-    let comes_after = |boundary: &str, number: usize| {
-        let mut same =
-            boundaries.range(boundary..).take_while(|(line, _)| line.starts_with(boundary));
-        same.any(|(_, last)| *last > number)
-    };
+    let mut last_lines = BTreeMap::new();
+    for (number, line) in lines().filter(|(_, line)| line.starts_with("--")) {
+        last_lines.extend(line.rfind("--").map(|dashes| (&line[..dashes + "--".len()], number)));
+    }
 
     let mut starts = Vec::new();
     let mut quoted = Vec::new();
@@ -64,8 +59,8 @@ pub fn split(text: &str) -> Mailbox<'_> {
                     ));
                     let is_in_parts = heading
                         .last_boundary
-                        .as_ref()
-                        .is_some_and(|boundary| comes_after(boundary, number));
+                        .as_deref()
+                        .is_some_and(|boundary| last_lines.get(boundary) > Some(&number));
                     open = Some(Open { heading, is_in_parts });
                 }
                 Some(Heading { sender: Some(_), .. }) => quoted.push(number),
