@@ -68,12 +68,7 @@ fn finished_lesson(line: &str, answers: &Answers) -> Option<Record> {
     };
     let mut work = answers.work(source, questions, &steps).with_revision(revision);
     work.solution = Submission::from_json(challenge).ok();
-    Some(Record {
-        id: id.to_owned(),
-        title: title.to_owned(),
-        has_challenge: !challenge.is_empty(),
-        work,
-    })
+    Some(Record::new(id.to_owned(), title.to_owned(), !challenge.is_empty(), work))
 }
 
 struct Answers(String);

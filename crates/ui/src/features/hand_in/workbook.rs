@@ -6,6 +6,7 @@
 use crate::compat::stored;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::platform::work::WorkStore;
+use raftbank_bank::base::Hash;
 use raftbank_engine::scenario::library::{self, Chapter, Entry, LIBRARY};
 use raftbank_engine::scenario::{LessonSource, LessonWork, Scenario, Statement};
 use serde::{Deserialize, Serialize};
@@ -25,6 +26,9 @@ pub(crate) struct Record {
     pub title: String,
     pub has_challenge: bool,
     pub work: LessonWork,
+    /// The digest that all wordings of a teacher's lesson share.
+    #[serde(skip)]
+    pub outline: Option<Hash>,
 }
 
 impl Workbook {
@@ -94,6 +98,7 @@ impl Record {
             title: lesson.title().to_owned(),
             has_challenge: lesson.challenge().is_some(),
             work,
+            outline: player.outline.filter(|_| player.source().course().is_none()),
         }
     }
 
@@ -121,7 +126,17 @@ impl Record {
             }
             _ => return None,
         };
-        Some(Self { id, title, has_challenge, work })
+        Some(Self::new(id, title, has_challenge, work))
+    }
+
+    pub(crate) fn new(id: String, title: String, has_challenge: bool, work: LessonWork) -> Self {
+        let outline = match &work.lesson {
+            LessonSource::Text(text) => {
+                Scenario::parse(text).ok().map(|scenario| scenario.outline())
+            }
+            _ => None,
+        };
+        Self { id, title, has_challenge, work, outline }
     }
 
     pub(crate) fn has_open_question(&self) -> bool {
@@ -136,13 +151,18 @@ impl Record {
     }
 
     fn from_line(line: &str) -> Option<Self> {
-        serde_json::from_str(line).ok()
+        let Self { id, title, has_challenge, work, .. } = serde_json::from_str(line).ok()?;
+        Some(Self::new(id, title, has_challenge, work))
     }
 
     fn is_of_same_lesson(&self, other: &Self) -> bool {
-        self.id == other.id
-            && self.work.questions == other.work.questions
-            && self.work.answers.len() == other.work.answers.len()
+        let is_same_text = self.id == other.id && self.work.questions == other.work.questions;
+        // On another revision, another option may be right. Only grading can merge such records.
+        let is_reworded = self.outline.is_some()
+            && self.outline == other.outline
+            && self.id != other.id
+            && self.work.revision() == other.work.revision();
+        (is_same_text || is_reworded) && self.work.answers.len() == other.work.answers.len()
     }
 
     fn merge(&mut self, other: LessonWork) {
@@ -183,7 +203,7 @@ mod tests {
             let merged: Workbook = order.into_iter().map(|turn| {
                 let mut work = LessonWork::from_parts(LessonSource::Text(text.clone()), String::new(), Vec::new(), None);
                 work.set_first_answers(&[0, 1, 2].map(|question| (question == given[turn].0).then(|| answer(turn))));
-                let record = Record { id: "f00d".to_owned(), title: text.clone(), has_challenge: false, work };
+                let record = Record::new("f00d".to_owned(), text.clone(), false, work);
                 Record::from_line(serde_json::to_string(&record).unwrap().lines().next().unwrap()).unwrap()
             }).collect();
             let first = [0, 1, 2].map(|question| given.iter().position(|(to, _)| *to == question).map(answer));

@@ -20,7 +20,7 @@ use super::moves::{Move, moves};
 use super::tour::{self, TourProgress};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
-use raftbank_bank::base::Span;
+use raftbank_bank::base::{Hash, Span};
 use raftbank_engine::scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
 use raftbank_engine::scenario::{
     Difference, Grade, Grading, HandIn, LessonStep, Moment, Playback, PreparedLesson, Step,
@@ -88,6 +88,8 @@ pub struct LessonPlayer {
     source: Source,
     /// The scenario, from which a link to a lesson outside the course is made.
     pub(crate) text: Rc<str>,
+    /// The digest that all wordings of that text share.
+    pub(crate) outline: Option<Hash>,
     /// A shared solution and its grade, while it is under review.
     review: Option<Rc<(Submission, Grade)>>,
     /// The name and the first answers in the link that opened the lesson.
@@ -117,6 +119,7 @@ impl LessonPlayer {
         let player = Self {
             source,
             text: "".into(),
+            outline: None,
             review: None,
             handed_in: None,
             step_index: step_index.min(prepared.step_count()),

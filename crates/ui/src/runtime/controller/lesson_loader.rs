@@ -232,6 +232,7 @@ impl Controller {
 
         // The player gets what has come with the request. A solution must be graded first.
         let mut player = Box::new(LessonPlayer::new(lesson.clone(), source, index));
+        player.outline = Scenario::parse(&text).ok().map(|scenario| scenario.outline());
         player.text = text;
         match start {
             Start::At(_) | Start::Linked(_) => {}

@@ -174,6 +174,19 @@ fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
 }
 
 #[test]
+fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
+    let browser = Browser::default();
+    let reworded = OWN.replace("predict \"", "predict \"Think. ");
+    for (text, option) in [(OWN, 1), (&reworded, 0)] {
+        let mut controller = browser.open(Display::Page);
+        controller.begin_scenario(text, 0);
+        controller.press(LessonCommand::Answer(option));
+        let answers = controller.handed_in().into_iter().map(|work| work.answers);
+        assert_eq!(Vec::from_iter(answers), [[Some(1)]]);
+    }
+}
+
+#[test]
 fn a_lesson_is_the_courses_after_a_reload_or_as_a_copy_but_not_as_a_variant() {
     let terms = Source::Course(library::find(TERMS).unwrap());
     let mut controller = open();
