@@ -143,7 +143,7 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::Reachable { peer } => format!("reaches {}", name(peer)),
         Detail::Members(members) => format!("has a configuration of {} voters", members.len()),
         Detail::Quorum(votes) => format!("needs {votes} votes"),
-        Detail::Cluster(_) => "names its cluster".to_owned(),
+        Detail::Cluster(_) => "starts, and names its cluster".to_owned(),
         Detail::ClusterMismatch => "contacts a server of another cluster".to_owned(),
         Detail::NotAVoter => "is not a voter".to_owned(),
         Detail::DataLoss => "finds that entries are missing".to_owned(),

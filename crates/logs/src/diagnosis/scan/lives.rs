@@ -34,6 +34,26 @@ impl Life {
     pub fn running_from(&self) -> Option<usize> {
         self.start.or((!self.is_new || self.has_run).then(|| self.first()))
     }
+
+    /// Whether the process was launched, and has done nothing yet.
+    fn is_launching(&self) -> bool {
+        self.start.is_none() && self.is_new && !self.has_run && self.stop.is_none()
+    }
+
+    /// Whether a line that [`announces_member`] would belong to this life.
+    fn awaits_announcement(&self, log: &Log) -> bool {
+        self.is_launching() && !self.is_announced(log)
+    }
+
+    /// Whether this life has a line that [`announces_member`], and so is a process of its own.
+    pub(super) fn is_announced(&self, log: &Log) -> bool {
+        self.events.iter().any(|at| announces_member(log, *at))
+    }
+}
+
+/// Whether an etcd member names its cluster, which it does once in each start.
+fn announces_member(log: &Log, at: usize) -> bool {
+    matches!(log.contexts()[at].detail, Some(Detail::Cluster(_)))
 }
 
 /// Returns the lives of each server.
@@ -47,7 +67,10 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
         let lives = &mut all[event.server.index()];
         let is_start = matches!(event.what, EventKind::Start { .. });
         let is_launch = matches!(context.detail, Some(Detail::Launch | Detail::Boot));
-        let is_note = event.what == EventKind::Note && !is_launch;
+        // An excerpt may have no other line of a start than etcd's `restarting member`.
+        let is_lone_announcement = announces_member(log, at)
+            && !lives.last().is_some_and(|life| life.awaits_announcement(log));
+        let is_note = event.what == EventKind::Note && !is_launch && !is_lone_announcement;
         let has_stopped = lives.last().is_some_and(|life| life.stop.is_some());
         // Skip notes that do not show Raft running. In a product's log, one without a detail may
         // come from another program, such as systemd. One after a stop may come from a Vault that
@@ -60,10 +83,13 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
         // A start begins a life, and takes with it the lines that were printed while loading. A
         // launch or a gap begins one too.
         let current = lives.last_mut();
-        if is_start {
-            let events = current.map(|life| take_loading(log, life, at)).unwrap_or_default();
+        if is_start || is_lone_announcement {
+            // A lone announcement takes nothing from a life that has a beginning of its own.
+            let former = current.filter(|life| is_start || !life.is_new);
+            let events = former.map(|life| take_loading(log, life, at)).unwrap_or_default();
             lives.pop_if(|life| life.events.is_empty());
-            lives.push(Life { events, is_new: true, start: Some(at), ..Life::default() });
+            let start = is_start.then_some(at);
+            lives.push(Life { events, is_new: true, start, ..Life::default() });
         } else if is_launch || context.follows_gap || current.is_none() {
             lives.push(Life { is_new: is_launch, ..Life::default() });
         }
@@ -83,7 +109,7 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
 /// Removes and returns the events at the end of `life` that belong to the start at `start`.
 fn take_loading(log: &Log, life: &mut Life, start: usize) -> Vec<usize> {
     // A process that was launched and has done nothing yet belongs to this start as a whole.
-    if life.start.is_none() && life.is_new && !life.has_run && life.stop.is_none() {
+    if life.is_launching() {
         return std::mem::take(&mut life.events);
     }
     // A log may begin between the launch of a process and the start of its Raft. Those lines are no

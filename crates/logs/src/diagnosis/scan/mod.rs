@@ -144,6 +144,9 @@ impl Scan<'_> {
         if life.is_some_and(|life| life.first() == at) {
             self.end_leadership(at, server, EndKind::Restarted);
             self.state(server).shutdown = None;
+            if context.format.is_production() {
+                self.launch(at, server);
+            }
         }
         if is_loading && event.what != EventKind::Note {
             return;
@@ -224,6 +227,28 @@ impl Scan<'_> {
     fn truncate(&mut self, server: Server, from: u64) {
         let entries = &mut self.member(server).uncommitted;
         entries.truncate(entries.partition_point(|entry| entry.0 < from));
+    }
+
+    /// Records the restart of a new process, if the log lacks the line with which its Raft starts.
+    fn launch(&mut self, at: usize, server: Server) {
+        let member = self.history.member(server);
+        let Some(life) = member.life_at(at).filter(|life| life.start.is_none()) else { return };
+        let is_raft = |event: &usize| {
+            !matches!(self.log.events[*event].what, EventKind::Note | EventKind::Crash)
+        };
+        if life.running_from().is_some() || life.events.iter().any(is_raft) {
+            return self.start(at, server, 0, None);
+        }
+
+        // A slow process may print a second launch line, which must not count as a second restart.
+        let is_last = member.lives.last().is_some_and(|last| last.first() == at);
+        let is_process = |life: &Life| {
+            life.running_from().or(life.stop).is_some() || life.is_announced(self.log)
+        };
+        let has_ended = |former: &Life| former.last() < at && is_process(former);
+        if (is_last || is_process(life)) && member.lives.first().is_some_and(has_ended) {
+            self.history.restarts.push(Restart { server, event: at, term: 0, lost: None });
+        }
     }
 
     /// Records a start, and whether it is a restart that lost the server's state.

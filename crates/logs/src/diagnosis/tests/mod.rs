@@ -4,6 +4,7 @@ mod evidence;
 mod excerpts;
 mod hashicorp_excerpts;
 mod production;
+mod restarts;
 mod timelines;
 
 use super::{Diagnosis, Health};

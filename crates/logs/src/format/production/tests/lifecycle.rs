@@ -50,7 +50,7 @@ fn replayed_changes_and_own_disconnects_are_no_news() {
         I | membership: removed member a11ce001 from cluster ff
         W | rafthttp: lost the TCP streaming connection with peer ca401003",
         expect![[r#"
-            1: m1 names its cluster
+            1: m1 starts, and names its cluster
             2: m1 is running
             3: m1 is running
             4: m1 adds ca401003 to the cluster
