@@ -2,7 +2,7 @@
 
 use crate::context::{Context, Format, Servers};
 use crate::event::{Event, Server};
-use crate::read::{Shape, TimeZone, trim, without_colours};
+use crate::read::{Shape, TimeZone, plain_text, trim};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -175,10 +175,10 @@ impl Log {
         Some(self.text[from..until].trim_ascii_end())
     }
 
-    /// Returns the text of a line without colour codes.
+    /// Returns the text of a line without colour codes, and with straight quotes.
     pub fn plain_line(&self, number: u32) -> Option<String> {
         let line = String::from_utf8_lossy(trim(self.line_bytes(number)?));
-        Some(without_colours(line.trim_start_matches('\u{feff}')).trim_ascii().to_owned())
+        Some(plain_text(line.trim_start_matches('\u{feff}')).trim_ascii().to_owned())
     }
 
     /// Returns the line of the event at this position, if possible without prefixes, timestamp and

@@ -6,6 +6,7 @@ use super::prose;
 use crate::event::Server;
 use crate::read::line::Line;
 use crate::read::output::Output;
+use crate::read::quotes;
 use crate::read::time::{self, TimeFinder, Timestamp};
 use regex::{Captures, Regex};
 use std::fmt;
@@ -246,6 +247,10 @@ fn expression(parts: &[Part]) -> String {
     for (position, part) in parts.iter().enumerate() {
         let is_last = position + 1 == parts.len();
         let piece = match part {
+            // The reader straightens most of a line's curled quotes, so match both forms.
+            Part::Literal(curled) if quotes::straight(*curled) != *curled => {
+                format!("[{curled}{}]", quotes::straight(*curled))
+            }
             Part::Literal(character) => regex::escape(character.encode_utf8(&mut [0; 4])),
             // Whitespace next to a symbol is optional. A template is trimmed, so a blank has two
             // neighbours.

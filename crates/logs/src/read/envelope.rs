@@ -2,6 +2,7 @@
 //! Compose, kubectl, stern and grep, and the JSON of Docker, journald and `go test -json`.
 
 use super::line::{Fields, Line};
+use super::quotes;
 use super::time::{self, TimeFinder, Timestamp};
 use regex::Regex;
 use std::borrow::Cow;
@@ -59,13 +60,15 @@ pub(super) struct Envelope<'a> {
     pub offset_s: i32,
 }
 
-/// Removes ANSI escape sequences from a line, and the no-break spaces of text copied from a page.
-pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
+/// Removes ANSI escape sequences from a line, and the no-break spaces and curled quotes of text
+/// copied from a page.
+pub(crate) fn plain_text(line: &str) -> Cow<'_, str> {
     let line = if line.contains('\u{a0}') {
         line.replace('\u{a0}', " ").into()
     } else {
         Cow::Borrowed(line)
     };
+    let line = quotes::straighten(line);
     if !line.contains('\u{1b}') {
         return line;
     }
@@ -92,7 +95,7 @@ pub(super) fn open(whole: &str, finder: &mut TimeFinder, read: impl FnOnce(&Line
     let journal_time = line.json_field("__REALTIME_TIMESTAMP");
     envelope.source = host.as_deref().or(envelope.source);
     envelope.time = line.time.or_else(|| time::counter(&journal_time?));
-    let inner = without_colours(&inner);
+    let inner = plain_text(&inner);
     let inner = inner.trim();
     let text = strip_prefixes(inner, finder, &mut envelope);
     read(&parse(inner, text, finder), Envelope { offset_s: finder.offset_s, ..envelope });

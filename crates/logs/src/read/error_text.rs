@@ -72,12 +72,23 @@ impl Line<'_> {
 fn in_field(message: &str) -> Option<Cow<'_, str>> {
     let (_, value) =
         [" error=", " err=", "[err="].iter().find_map(|label| message.split_once(label))?;
-    let Some(quoted) = value.strip_prefix('"') else {
+    let Some(quote @ ('"' | '\'')) = value.chars().next() else {
         return value.split([' ', ']']).next().map(Cow::from);
     };
-    let end = quoted.match_indices('"').find(|(end, _)| !quoted[..*end].ends_with('\\'));
-    let value = end.map_or(quoted, |(end, _)| &quoted[..end]);
+    let quoted = &value[quote.len_utf8()..];
+    // A forum drops the backslashes of inner quotes, so prefer a quote that can end a field.
+    let ends = quoted.match_indices(quote).map(|(end, _)| end);
+    let mut ends = ends.filter(|end| !quoted[..*end].ends_with('\\'));
+    let end = ends.clone().find(|end| follows_field(&quoted[end + 1..])).or_else(|| ends.next());
+    let value = end.map_or(quoted, |end| &quoted[..end]);
     Some(if value.contains('\\') { value.replace("\\\"", "\"").into() } else { value.into() })
+}
+
+/// Whether `rest` is the end of the line, a closing bracket or the next field.
+fn follows_field(rest: &str) -> bool {
+    let next_word = rest.strip_prefix(' ').and_then(|rest| rest.split(' ').next());
+    let is_field = |word: &str| word.contains('=') || word.starts_with('"');
+    rest.is_empty() || rest.starts_with(']') || next_word.is_some_and(is_field)
 }
 
 /// Returns the error after one of [`INTRODUCTIONS`], unless what follows is only a field or an ID.

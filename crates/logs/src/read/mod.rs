@@ -12,6 +12,7 @@ mod files;
 pub(crate) mod line;
 pub(crate) mod names;
 pub(crate) mod output;
+pub(crate) mod quotes;
 mod records;
 mod rotation;
 mod stream;
@@ -21,7 +22,7 @@ mod unread;
 mod unsupported;
 mod zone;
 
-pub(crate) use envelope::without_colours;
+pub(crate) use envelope::plain_text;
 pub use files::{FileSet, Options};
 pub(crate) use records::Records;
 pub use unread::Shape;

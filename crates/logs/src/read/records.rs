@@ -185,7 +185,7 @@ impl Records {
     }
 
     pub fn parse(&mut self, number: u32, text: &str) {
-        let text = envelope::without_colours(text.trim_start_matches('\u{feff}'));
+        let text = envelope::plain_text(text.trim_start_matches('\u{feff}'));
         let mut finder = std::mem::take(&mut self.finder);
         envelope::open(text.trim_ascii(), &mut finder, |line, envelope| {
             self.parse_line(number, line, envelope, text.trim_ascii());

@@ -3,6 +3,7 @@
 mod assembly;
 mod go_test;
 mod harness;
+mod quotes;
 mod students;
 
 use super::*;

@@ -83,6 +83,7 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     }),
     rule("closing etcd server", |found, out| note(found, Detail::ShutdownBegan, out)),
     rule("received {} signal, shutting down...", shutdown),
+    rule("received {} signal, shutting down…", shutdown),
     rule("received signal; shutting down", shutdown),
     rule("closed etcd server", shutdown),
 ];
