@@ -9,6 +9,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Range;
 
+const NO_EVENT: &str = "No line was recognised as a Raft event.";
+
 /// The parsed log of a Raft cluster, read from one or more files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Log {
@@ -48,6 +50,9 @@ pub struct Log {
     /// The first line of a program whose format is not supported.
     #[serde(default)]
     pub(crate) unsupported: Option<Fault>,
+    /// Sentences that quote the errors of a log without events.
+    #[serde(default)]
+    pub(crate) unread_errors: Option<String>,
 }
 
 /// One of the files that a log was read from.
@@ -138,7 +143,7 @@ impl fmt::Display for Unusable {
                 f.write_str(&fault.why)
             }
             Self::NoEvent { nearest, unknown_words, .. } => {
-                f.write_str("No line was recognised as a Raft event. ")?;
+                write!(f, "{NO_EVENT} ")?;
                 match (nearest, unknown_words.first()) {
                     (Some(fault), _) => write!(f, "The closest is {fault}."),
                     (_, Some((word, _))) => write!(f, "'{word}' is no keyword like VOTE or LEAD."),
@@ -281,19 +286,43 @@ impl Log {
 
     /// Returns the error to report if the log has no events.
     pub fn unusable(&self) -> Option<Unusable> {
+        self.events.is_empty().then(|| Unusable::NoEvent {
+            lines: self.lines.len(),
+            nearest: self.why_unusable(),
+            unknown_words: self.unknown_words.clone(),
+        })
+    }
+
+    /// Says whose log this is and which errors it reports, or else returns the first malformed line.
+    fn why_unusable(&self) -> Option<Fault> {
         let of_product = self.formats.first().map(|format| {
             let why = format!(
-                "This looks like a log of {}, but no line was recognised as an event. The log \
-                 reader needs the lines about elections: give it whole logs, of all servers.",
+                "This looks like a log of {}, but no election was recognised. To have its \
+                 elections checked, give the log reader whole logs, of all servers.",
                 format.name()
             );
             Fault { line: 1, why }
         });
-        self.events.is_empty().then(|| Unusable::NoEvent {
-            lines: self.lines.len(),
-            nearest: of_product.or(self.unsupported.as_ref().or(self.faults.first()).cloned()),
-            unknown_words: self.unknown_words.clone(),
-        })
+        let verdict = of_product.or_else(|| self.unsupported.clone());
+        let is_own_raft =
+            !self.faults.is_empty() || !self.unknown_words.is_empty() || !self.tests.is_empty();
+        match (verdict, &self.unread_errors) {
+            (Some(Fault { line, why }), Some(errors)) => {
+                Some(Fault { line, why: format!("{why}\n{errors}") })
+            }
+            (None, Some(errors)) if !is_own_raft => {
+                Some(Fault { line: 1, why: format!("{NO_EVENT}\n{errors}") })
+            }
+            (verdict, _) => verdict.or_else(|| self.faults.first().cloned()),
+        }
+    }
+
+    /// Returns `a.log:12`, or `line 12` if there is one file.
+    pub(crate) fn place(&self, line: u32) -> String {
+        match self.locate(line) {
+            Some((file, line)) if self.files.len() > 1 => format!("{}:{line}", file.name),
+            _ => format!("line {line}"),
+        }
     }
 
     pub(crate) fn empty() -> Self {
@@ -318,6 +347,7 @@ impl Log {
             ids: None,
             zone: None,
             unsupported: None,
+            unread_errors: None,
         }
     }
 }

@@ -104,6 +104,14 @@ fn in_sentence(message: &str) -> Option<&str> {
     (!first.contains('=') && first != "id:").then_some(error)
 }
 
+/// Whether the text begins with the class of a Java exception, such as `java.io.IOException`.
+pub(super) fn is_exception(text: &str) -> bool {
+    let class = text.split([':', ' ']).next().unwrap_or_default();
+    let is_class =
+        class.contains('.') && (class.ends_with("Exception") || class.ends_with("Error"));
+    is_class || text.starts_with("Exception in thread ")
+}
+
 impl Log {
     /// Returns the error that the line of the event at this position gives; for a fatal line, with
     /// its message. The text is shortened, and has no control characters.
@@ -120,6 +128,14 @@ impl Log {
                 _ => Some(message.to_owned()),
             };
         });
+        // Kafka's fatal line says little. The cause is the exception on the next line.
+        if is_fatal && let Some(next) = self.plain_line(self.events[event].line + 1) {
+            envelope::open(&next, &mut Default::default(), |line, _| {
+                if is_exception(line.text) {
+                    text = Some(line.text.to_owned());
+                }
+            });
+        }
         let mut text = text?.replace(char::is_control, " ");
         if let Some((end, _)) = text.char_indices().nth(MAX_CHARS) {
             text.replace_range(text.floor_char_boundary(end - 1).., "…");

@@ -19,6 +19,7 @@ mod stream;
 pub(crate) mod tester;
 pub(crate) mod time;
 mod unread;
+pub(crate) mod unread_errors;
 mod unsupported;
 mod zone;
 

@@ -202,7 +202,15 @@ impl Records {
         // Go's `panic:` line is a test marker in a test, and otherwise the crash of the stream's
         // server.
         let is_fatal = server.is_some() && self.marks.is_empty() && production::is_fatal(line);
-        if !is_fatal && let Some(mark) = tester::parse(line) {
+        // A product may also panic before its first event.
+        let is_failed_start = self.events.is_empty()
+            && self.marks.is_empty()
+            && self.streams[stream].survey.logger.is_some()
+            && production::is_fatal(line);
+        if !is_fatal
+            && !is_failed_start
+            && let Some(mark) = tester::parse(line)
+        {
             self.skipped += 1;
             self.streams[stream].survey.has_format = true;
             return self.marks.push((number, mark));

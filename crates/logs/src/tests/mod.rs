@@ -5,6 +5,7 @@ mod go_test;
 mod harness;
 mod quotes;
 mod students;
+mod unread_errors;
 
 use super::*;
 

@@ -165,8 +165,15 @@ pub(super) const RULES: &[Rule] = &[
 const LOGGERS: [&str; 9] =
     ["agent", "consul", "nomad", "serf", "memberlist", "storage", "core", "raft-net", "snapshot"];
 
+/// The beginnings of the lines, printed without a logger, with which a server refuses to start.
+const FAILED_STARTS: [&str; 3] =
+    ["==> Error starting agent", "Error initializing storage of type ", "Error initializing core"];
+
 /// Recognizes other lines by their logger, as in `[INFO]  agent.server: `, or a journal's unit.
 pub(super) fn recognize(line: &Line) -> Option<Format> {
+    if FAILED_STARTS.iter().any(|start| line.text.starts_with(start)) {
+        return Some(Format::HashiCorp);
+    }
     let is_known = LOGGERS.contains(&logger(line)?.split('.').next()?);
     let has_unit =
         || [" consul[", " nomad[", " vault["].iter().any(|unit| line.whole.contains(unit));

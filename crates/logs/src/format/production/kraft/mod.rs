@@ -18,7 +18,9 @@ use crate::context::{Detail, Format, Refusal};
 use crate::event::{Content, EventKind, Message, Position, Server};
 use crate::read::line::Line;
 use crate::read::output::Output;
+use regex::Regex;
 use state::{Kind, State};
+use std::sync::LazyLock;
 
 pub(super) const RULES: &[Rule] = &[
     rule("Completed transition to {*}", completed),
@@ -72,14 +74,26 @@ pub(super) const RULES: &[Rule] = &[
     rule("Graceful shutdown timed out", shutdown),
 ];
 
+/// Matches what marks a line as Kafka's in any layout: a component's context, a thread or a class.
+static SIGN: LazyLock<Regex> = LazyLock::new(|| {
+    let signs = [
+        r"\[(?:RaftManager|QuorumController|KafkaRaftServer|MetadataLoader) ",
+        r"\[(?:Broker|Controller|Shared|Kafka)Server id=",
+        r"\[(?:(?:Node|Broker)ToControllerChannel|ControllerRegistration|BrokerLifecycle)Manager ",
+        r"\[SocketServer listenerType=",
+        r"\[kafka-[0-9]+-[a-z]",
+        r"org\.apache\.kafka\.",
+        r"kafka\.(?:server\.|raft\.|tools\.|Kafka)",
+    ];
+    Regex::new(&signs.join("|")).expect("the regex is valid")
+});
+
 /// Recognizes other lines by their context or their logger.
 pub(super) fn recognize(line: &Line) -> Option<Format> {
     let logger = line.text.rsplit_once(" (").map_or(line.text, |(_, logger)| logger);
     let is_kafka =
         ["org.apache.kafka.", "kafka.", "state.change."].map(|package| logger.starts_with(package));
-    let has_context =
-        || ["[RaftManager ", "[QuorumController "].iter().any(|tag| line.message.contains(tag));
-    (is_kafka.contains(&true) || has_context()).then_some(Format::Kraft)
+    (is_kafka.contains(&true) || SIGN.is_match(line.text)).then_some(Format::Kraft)
 }
 
 /// Sets the speaker from `[RaftManager id=2]` or `[RaftManager nodeId=2]`.
