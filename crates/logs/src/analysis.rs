@@ -68,7 +68,7 @@ pub enum Outcome {
     /// stuck.
     Holds,
     Broken,
-    /// No invariant could be checked.
+    /// No invariant could be checked, or a part of the log is beyond a limit of the reader.
     CannotTell,
 }
 
@@ -115,6 +115,8 @@ impl Analysis {
         let is_failing = report.log.run_details().iter().zip(&diagnoses).any(ends_in_failure);
         let outcome = if is_unsafe || !report.findings.is_empty() {
             Outcome::Broken
+        } else if report.log.has_hit_limit {
+            Outcome::CannotTell
         } else if is_checked || (is_failing && terms_rise) {
             Outcome::Holds
         } else {

@@ -53,6 +53,9 @@ pub struct Log {
     /// Sentences that quote the errors of a log without events.
     #[serde(default)]
     pub(crate) unread_errors: Option<String>,
+    /// Whether a part of the input was left out at a limit, which the first notice names.
+    #[serde(default)]
+    pub(crate) has_hit_limit: bool,
 }
 
 /// One of the files that a log was read from.
@@ -278,8 +281,8 @@ impl Log {
         &self.shapes
     }
 
-    /// Returns sentences on how the log was read: skipped files, reversed order, clocks that
-    /// disagree.
+    /// Returns sentences on how the log was read: first the limits that were hit, then skipped
+    /// files, reversed order, clocks that disagree.
     pub fn notices(&self) -> &[String] {
         &self.notices
     }
@@ -348,6 +351,7 @@ impl Log {
             zone: None,
             unsupported: None,
             unread_errors: None,
+            has_hit_limit: false,
         }
     }
 }

@@ -210,6 +210,16 @@ fn an_excerpt_gets_only_what_the_reader_recognised() {
     }
 }
 
+#[test]
+fn a_limit_that_was_hit_is_named_in_the_summary() {
+    let log: String = (1..=26).map(|term| format!("{term} LEAD S{term} term={term}\n")).collect();
+    let output = check(&[("a.log", log.as_bytes())], &[]);
+    let printed = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(2), "{printed}");
+    assert!(printed.contains("a part of the log is beyond a limit"), "{printed}");
+    assert!(printed.contains("The limit of 25 servers was hit at line 26"), "{printed}");
+}
+
 fn full_report(log: &[u8]) -> String {
     String::from_utf8(check(&[("a.log", log)], &["-v"]).stdout).unwrap()
 }

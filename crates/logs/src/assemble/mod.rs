@@ -115,6 +115,10 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     (log.unknown_words, log.shapes) = records.unread.finish();
     chain_runs(&mut log);
     quote_errors(&mut log);
+    if let Some(notice) = records.limits.notice(&log) {
+        log.has_hit_limit = true;
+        log.notices.insert(0, notice);
+    }
     log
 }
 

@@ -9,6 +9,7 @@ pub(crate) mod directory;
 mod envelope;
 pub(crate) mod error_text;
 mod files;
+mod limits;
 pub(crate) mod line;
 pub(crate) mod names;
 pub(crate) mod output;
@@ -32,6 +33,7 @@ pub use zone::TimeZone;
 use crate::assemble;
 use crate::format::{Mappings, Words};
 use crate::log::{Log, SourceFile, Unusable};
+use limits::Limit;
 use raftbank_input::Decoder;
 
 /// The maximum number of bytes read from a log, after decompression and over all its files.
@@ -169,6 +171,7 @@ impl Reader {
         let bytes = trim(&self.text[start..end]);
         if bytes.len() > MAX_LINE_BYTES {
             self.records.skipped += 1;
+            self.records.limits.add(Limit::LineBytes, self.lines.len() as u32);
         } else if !bytes.is_empty() {
             // Validating UTF-8 is faster than the lossy conversion.
             let text =
@@ -201,11 +204,15 @@ impl Reader {
 
     /// Assembles the log, even if it has no events.
     fn into_log(mut self, notices: Vec<String>) -> Result<Log, Unusable> {
-        if trim(&self.text).is_empty() {
+        if trim(&self.text).is_empty() && !self.is_cut {
             return Err(Unusable::Empty);
         }
         if let Some(logs) = rotation::join(&self.files, &self.records) {
             self = self.read_again(&logs);
+        }
+        if self.is_cut {
+            let limit = if self.lines.len() >= MAX_LINES { Limit::Lines } else { Limit::Bytes };
+            self.records.limits.add(limit, self.lines.len().max(1) as u32);
         }
         self.records.finish();
         let Self { text, lines, files, is_cut, records, .. } = self;

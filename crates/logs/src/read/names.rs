@@ -12,7 +12,7 @@ pub const MAX_SERVERS: usize = 25;
 
 /// The maximum number of names and IDs together, which is the capacity of
 /// [`Servers`](crate::Servers).
-const MAX_NAMES: usize = 64;
+pub(super) const MAX_NAMES: usize = 64;
 
 /// Enough for a host name with a port.
 const MAX_LENGTH: usize = 260;

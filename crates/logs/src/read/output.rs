@@ -1,14 +1,15 @@
 //! [`Output`], into which the format parsers write the events of one line.
 
 use super::directory::Directory;
-use super::names::{NameError, Names};
+use super::limits::Limit;
+use super::names::{MAX_NAMES, NameError, Names};
 use super::time::Timestamp;
 use crate::context::{Detail, Format};
 use crate::event::{Content, EventKind, Message, Server};
 use std::collections::BTreeMap;
 
 /// The maximum number of Raft groups in one log.
-const MAX_GROUPS: usize = 1 << 16;
+pub(super) const MAX_GROUPS: usize = 1 << 16;
 
 /// The Raft groups of a log. The first has no name, and is the only one in most logs.
 #[derive(Clone, Debug)]
@@ -57,6 +58,8 @@ pub(crate) struct Output {
     pub(super) is_guess: bool,
     pub(super) events: Vec<(EventKind, Option<Detail>)>,
     pub(super) fault: Option<String>,
+    /// The limit that kept a format from reading all of the line.
+    pub(super) limit: Option<Limit>,
     pub(super) cue: Option<Cue>,
     /// The production system, such as etcd, whose format recognized the line, even if it has no
     /// event.
@@ -69,7 +72,10 @@ impl Output {
         let Groups { names, by_name, .. } = &mut self.groups;
         self.group = match by_name.get(name) {
             Some(group) => *group,
-            None if names.len() == MAX_GROUPS => return None,
+            None if names.len() == MAX_GROUPS => {
+                self.limit = Some(Limit::Groups);
+                return None;
+            }
             None => {
                 by_name.insert(name.to_owned(), names.len());
                 names.push((name.to_owned(), Names::default()));
@@ -80,20 +86,23 @@ impl Output {
         Some(())
     }
 
-    /// Returns the server with this name. If there are too many servers, marks the line as
-    /// malformed.
+    /// Returns the server with this name. If there are too many servers, notes that limit.
     pub fn server(&mut self, name: &str) -> Option<Server> {
         let server = self.names().server(name);
         if server == Err(NameError::TooMany) {
-            let limit = super::names::MAX_SERVERS;
-            self.fault(format!("it names another server, but the limit is {limit} servers"));
+            let is_full = self.names().len() == MAX_NAMES;
+            self.limit = Some(if is_full { Limit::Names } else { Limit::Servers });
         }
         server.ok()
     }
 
     /// Returns the server for an ID, where other lines give its address.
     pub fn server_by_id(&mut self, id: &str) -> Option<Server> {
-        self.names().id(id).ok()
+        let server = self.names().id(id);
+        if server == Err(NameError::TooMany) {
+            self.limit = Some(Limit::Names);
+        }
+        server.ok()
     }
 
     /// Records `id` as an alias of `server`. The alias is kept only if the line also yields an
@@ -163,8 +172,9 @@ impl Output {
         self.fault.get_or_insert(why);
     }
 
+    /// Whether the line is malformed, or beyond a limit.
     pub fn has_fault(&self) -> bool {
-        self.fault.is_some()
+        self.fault.is_some() || self.limit.is_some()
     }
 
     pub fn has_events(&self) -> bool {

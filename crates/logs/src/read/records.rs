@@ -3,6 +3,7 @@
 //! A *cue* is a hint that a line leaves for `assemble`.
 
 use super::envelope::{self, Envelope};
+use super::limits::{Limit, LimitsHit};
 use super::line::Line;
 use super::names::MAX_SERVERS;
 use super::output::{Cue, Groups, Output};
@@ -18,10 +19,10 @@ use crate::log::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The largest accepted log index, low enough that arithmetic on it cannot overflow.
-const MAX_INDEX: u64 = u64::MAX / 4;
+pub(super) const MAX_INDEX: u64 = u64::MAX / 4;
 
 /// The maximum number of distinct prefixes tracked in one file.
-const MAX_SOURCES: usize = 1000;
+pub(super) const MAX_SOURCES: usize = 1000;
 
 /// The events and other results of parsing all lines so far.
 #[derive(Clone, Debug, Default)]
@@ -40,6 +41,7 @@ pub(crate) struct Records {
     pub skipped: usize,
     pub faults: Vec<Fault>,
     pub fault_count: usize,
+    pub limits: LimitsHit,
     pub unread: Unread,
     pub zone: Option<TimeZone>,
     mappings: Mappings,
@@ -175,8 +177,7 @@ impl Records {
             event.server = Server(0);
             event.what = EventKind::Note;
             self.contexts[*position].detail = None;
-            let why = format!("it names another server, but the limit is {MAX_SERVERS} servers");
-            self.fault(self.events[*position].line, why);
+            self.limits.add(Limit::Servers, event.line);
         }
     }
 
@@ -197,6 +198,7 @@ impl Records {
     fn parse_line(&mut self, number: u32, line: &Line, envelope: Envelope, text: &str) {
         self.output.reset();
         self.output.product = None;
+        self.output.limit = None;
         let stream = self.stream(envelope.source);
         let server = self.streams[stream].server_format(envelope);
         // Go's `panic:` line is a test marker in a test, and otherwise the crash of the stream's
@@ -231,6 +233,9 @@ impl Records {
             format = if self.output.has_events() { server } else { None };
             self.output.product = server;
         }
+        if let Some(limit) = self.output.limit {
+            self.limits.add(limit, number);
+        }
         // Up to 3.4, etcd leaves the timestamps to the journal.
         let collected =
             if self.output.product == Some(Format::Etcd) { envelope.time } else { None };
@@ -252,6 +257,13 @@ impl Records {
                 self.add(number, line, envelope, Format::RaftRs, text);
             }
             return self.streams[stream].groups.clear();
+        }
+
+        // A line beyond a limit is neither malformed nor in need of a pattern.
+        if self.output.limit.is_some() {
+            self.output.fault = None;
+            self.skipped += 1;
+            return;
         }
 
         // Anything else is unread. It may still show that the server was running.
@@ -301,6 +313,7 @@ impl Records {
         self.output.fault = None;
         if self.output.events.iter().any(|(kind, _)| kind.highest_index() > MAX_INDEX) {
             self.output.discard();
+            self.limits.add(Limit::Index, number);
             return self.fault(number, "its log index is too large".to_owned());
         }
 
@@ -312,6 +325,10 @@ impl Records {
         }
         let stream = self.stream(envelope.source);
         let Output { group, speaker, time, is_guess, .. } = self.output;
+        // The prefix matters only to a line that does not name its speaker.
+        if speaker.is_none() && envelope.source.is_some() && self.streams[stream].source.is_none() {
+            self.limits.add(Limit::Sources, number);
+        }
         let time = self.streams[stream].advance_clock(time.or(line.time), envelope);
         self.cues.extend(self.output.cue.take().map(|cue| (number, cue)));
         let server_format = (format.is_production() && group == 0).then_some(format);

@@ -3,6 +3,7 @@
 mod assembly;
 mod go_test;
 mod harness;
+mod limits;
 mod quotes;
 mod students;
 mod unread_errors;

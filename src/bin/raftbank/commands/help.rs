@@ -68,7 +68,7 @@ const NOTES: &[Notes] = &[
             "raftbank run terms --lines | raftbank check -",
         ],
         exit_codes: "0 if all checkable invariants held, 1 if one was violated, 2 if nothing \
-            could be checked.",
+            could be checked or the log is beyond a limit.",
     },
     Notes {
         command: "compare",

@@ -304,9 +304,6 @@ fn notices(log: &Log) -> Vec<String> {
     if let Some(more @ 1..) = log.notices().len().checked_sub(NOTICES_MAX) {
         notices.push(format!("Not shown: {}.", count(more, "more notice")));
     }
-    if log.is_cut {
-        notices.push("The log is too long. Only its start was read.".to_owned());
-    }
     // A fault here is a line that almost has a known format.
     let faults = log.faults.iter().take(FAULTS_MAX);
     notices

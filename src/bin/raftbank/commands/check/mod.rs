@@ -48,7 +48,7 @@ pub struct Arguments {
 }
 
 /// The exit code is 0 if all checkable invariants held, 1 if one was violated, and 2 if nothing
-/// could be checked.
+/// could be checked or the log is beyond a limit.
 pub fn main(arguments: &Arguments) -> ExitCode {
     run(arguments).unwrap_or_else(|error| {
         errln!("{error}");

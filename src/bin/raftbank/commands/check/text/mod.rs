@@ -71,6 +71,7 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
     // The last paragraph says what the log shows about safety, and claims no more than was checked.
     // A violation has been described above.
     let has_failed = analysis.report.log.tests().iter().any(|test| test.passed == Some(false));
+    let has_checks = analysis.report.verdicts.iter().any(|verdict| analysis.has_checked(verdict));
     let safety = match analysis.outcome {
         Outcome::Broken => "",
         _ if has_failed => {
@@ -78,6 +79,10 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
         }
         Outcome::Holds if !analysis.suspicions.is_empty() => "No violation was proved.\n",
         Outcome::Holds => "No violation was found in the lines that were recognised.\n",
+        // Only a limit leaves the verdict open after a check. The first notice names it.
+        Outcome::CannotTell if has_checks => {
+            "Cannot tell whether it was safe: a part of the log is beyond a limit.\n"
+        }
         Outcome::CannotTell => {
             "Cannot tell whether it was safe: too little was recognised to check an invariant.\n"
         }
