@@ -48,11 +48,11 @@ const BY_CAUSE: [(&str, &str); 12] = [
     ),
     (" voted for it, though ", COMPARE_LOGS),
     (
-        " servers had stored it.",
+        " servers are known to have stored it.",
         "Commit an entry only once a majority has acknowledged it. Set matchIndex from the request \
          that succeeded (Raft paper, figure 2).",
     ),
-    (" did not check the previous entry.", CHECK_PREVIOUS),
+    (" may not have checked the previous entry.", CHECK_PREVIOUS),
     (
         "'s term went back ",
         "Ignore messages with a lower term, and never take currentTerm from one (Raft paper, §5.1).",

@@ -242,7 +242,7 @@ impl Checkers {
         let holders = holders.len();
         let name = self.name(entry.server);
         (shows_holders && holders * 2 <= servers).then(|| {
-            format!(" {name} committed it when {holders} of {servers} servers had stored it.")
+            format!(" {name} committed it when {holders} of {servers} servers are known to have stored it.")
         })
     }
 

@@ -21,10 +21,10 @@ const SEPARATE: Basis = Basis::Doubtful("one of them was the only voter of a clu
 const UNSENT: Basis =
     Basis::Doubtful("it may have crashed before it saved and sent the first vote");
 const UNSAVED: Basis =
-    Basis::Doubtful("it never used its last entry, and may have lost it in a crash");
+    Basis::Doubtful("it may have lost its last entry in a crash before it used it");
 const COPY: Basis = Basis::Doubtful("both lines have the same time, so one file may be a copy");
 const UNRELATED: Basis =
-    Basis::Doubtful("they mention no common server, so they may belong to two clusters");
+    Basis::Doubtful("no common server was recognised, so they may belong to two clusters");
 
 /// The elections of one run.
 #[derive(Clone, Debug, Default)]
@@ -270,7 +270,7 @@ impl Checkers {
             )
         };
         if let Some(led) = led {
-            text.push_str(&format!(" {sender} had led term {led}, and did not step down."));
+            text.push_str(&format!(" {sender} had led term {led}."));
         }
         self.report(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
     }
@@ -298,8 +298,10 @@ impl Checkers {
             return None;
         }
         let name = self.name(leader);
-        let text =
-            format!(" {name} had {} of {servers} votes, which is not a majority.", votes + 1);
+        let text = format!(
+            " The recognised lines give {name} {} of {servers} votes, which is not a majority.",
+            votes + 1
+        );
         let late = late.map(|(term, all)| format!(" With those of term {term} it had {all}."));
         Some(text + &late.unwrap_or_default())
     }

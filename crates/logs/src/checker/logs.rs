@@ -149,7 +149,7 @@ impl Checkers {
         } else if known.previous != 0 && previous != 0 && known.previous != previous {
             format!(
                 "{one} and {other} have the same entry {index}, but different entries before it. \
-                 The follower did not check the previous entry."
+                 The follower may not have checked the previous entry."
             )
         } else {
             return;

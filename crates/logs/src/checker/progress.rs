@@ -19,8 +19,7 @@ const KILLED_INSTANCE_US: u64 = SECOND_US;
 const FIRST_TERMS: u32 = 2;
 
 /// The benign explanation for a term or index that decreases.
-pub(super) const RESTARTED: Basis =
-    Basis::Doubtful("the server may have restarted without a line that says so");
+pub(super) const RESTARTED: Basis = Basis::Doubtful("the server may have restarted in between");
 
 impl Checkers {
     /// Records a start or restart, and resets the server's volatile state.

@@ -207,26 +207,17 @@ fn elections(cx: &RunContext, period: &LeaderPeriod) -> Vec<Statement> {
 fn lost_votes(cx: &RunContext, period: &LeaderPeriod, campaigns: &[&Campaign]) -> String {
     let candidates: Servers = campaigns.iter().map(|campaign| campaign.candidate).collect();
     let (names, count) = (cx.names(candidates), campaigns.len());
-    let all_terms = || campaigns.iter().map(|campaign| campaign.term);
-    let highest = all_terms().max().unwrap_or_default();
-    let is_one_term = all_terms().all(|term| term == highest);
+    let all_terms = campaigns.iter().map(|campaign| campaign.term);
     let is_open = period.next.is_none() && campaigns.iter().all(|campaign| !campaign.is_over);
     let elections = plural(count, "an election", "elections");
     let counted = election_count(count);
-    let Some(terms) = cx.terms(all_terms()) else {
+    let Some(terms) = cx.terms(all_terms) else {
         return format!("{names} started {counted}.");
     };
-    match candidates.len() {
-        _ if is_open
-            || cx.may_miss_victories
-            || campaigns.iter().all(|campaign| !campaign.is_own) =>
-        {
-            format!("{names} started {elections} in {terms}.")
-        }
-        1 if is_one_term => format!("{names} started {counted} in {terms} and did not win."),
-        1 => format!("{names} started elections in {terms} and won none."),
-        _ => format!("{names} started {counted} in {terms}; no win was recognised."),
+    if is_open || cx.may_miss_victories || campaigns.iter().all(|campaign| !campaign.is_own) {
+        return format!("{names} started {elections} in {terms}.");
     }
+    format!("{names} started {counted} in {terms}; no win was recognised.")
 }
 
 /// Describes the restarts, and the stops that [`ending`] does not cover.

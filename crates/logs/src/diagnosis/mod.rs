@@ -15,7 +15,7 @@
 //! - An election soon after a heartbeat is no evidence of a faulty timer. A handover looks the same
 //!   in a log that does not print it.
 //! - Any line may have gone unrecognised. So a sentence for "nothing found" speaks of what the
-//!   reader recognised, and not of what the log contains.
+//!   reader recognised, and not of what the log contains or of what a server failed to do.
 //!
 //! # Terms
 //!
@@ -134,7 +134,7 @@ pub enum CauseKind {
     /// A majority voted for a candidate that did not become leader.
     VotesUncounted,
     LeaderStopped,
-    /// Messages to a server failed, or it stopped answering its leader.
+    /// Messages to a server failed, or it seems to have lost contact with the others.
     Unreachable,
     PlannedTransfer,
     SlowServer,

@@ -206,12 +206,12 @@ fn stuck(cx: &RunContext) -> String {
     let period = cx.last_period();
     if period.leaderless_from.is_none() {
         return match period.leadership {
-            Some(leadership) => format!("{}, but cannot commit.", leads(cx, leadership)),
-            None => "No leader can be elected at the end.".to_owned(),
+            Some(leadership) => format!("{}, but seems unable to commit.", leads(cx, leadership)),
+            None => "No leader was recognised at the end.".to_owned(),
         };
     }
     if let Some(outage) = cx.timelines.ongoing_outage().filter(|outage| outage.least_us > 0) {
-        return format!("No leader for the last {}.", Span(outage.least_us));
+        return format!("No leader was recognised for the last {}.", Span(outage.least_us));
     }
     let own = period.challengers.iter().find_map(|server| cx.contact(server).ongoing());
     let is_timed = cx.history.shows.times && !cx.is_free_text();

@@ -66,14 +66,15 @@ fn findings_name_the_underlying_bug() {
             // A deposed leader keeps sending in its successor's term.
             "1 LEAD S1 term=1\n2 APPEND S1 -> S2 term=1 n=0\n3 LEAD S3 term=2\n\
              4 FOLLOW S1 term=2\n5 APPEND S1 -> S2 term=2 n=0\n6 APPEND S1 -> S2 term=2 n=0\n",
-            "S1 sent entries in term 2, which S3 led. S1 had led term 1, and did not step down.",
+            "S1 sent entries in term 2, which S3 led. S1 had led term 1.",
         ),
         (
             // A candidate counts late votes from an earlier term.
             "1 VOTE S1 -> S2 term=1\n1 VOTE S1 -> S3 term=1\n2 VOTE S1 -> S2 term=2\n\
              3 GRANT S2 -> S1 term=1\n3 GRANT S3 -> S1 term=1\n4 LEAD S1 term=2\n\
              5 VOTE S2 -> S3 term=2\n6 GRANT S3 -> S2 term=2\n7 LEAD S2 term=2\n",
-            "S1 and S2 both led term 2. S1 had 1 of 3 votes, which is not a majority. With those of \
+            "S1 and S2 both led term 2. The recognised lines give S1 1 of 3 votes, \
+             which is not a majority. With those of \
              term 1 it had 3.",
         ),
         (
@@ -82,7 +83,7 @@ fn findings_name_the_underlying_bug() {
              4 LEAD S2 term=2\n5 STORE S2 index=1 term=2 value=b\n6 STORE S3 index=1 term=2 value=b\n\
              7 COMMIT S2 index=1\n",
             "S1 and S2 committed different entries at index 1. S1 committed it when 1 of 3 servers \
-             had stored it.",
+             are known to have stored it.",
         ),
         (
             // A stale message makes a follower drop newer entries.
@@ -97,7 +98,7 @@ fn findings_name_the_underlying_bug() {
             "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1\n3 STORE S2 index=1 term=1\n\
              4 STORE S1 index=2 term=1\n5 COMMIT S1 index=2\n6 LEAD S2 term=2\n",
             "S2 led term 2 without entry 2, which S1 had committed. S1 committed it when 1 of 2 \
-             servers had stored it.",
+             servers are known to have stored it.",
         ),
     ] {
         assert_eq!(finding_texts(log), expected, "{log}");

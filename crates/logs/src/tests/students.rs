@@ -115,7 +115,7 @@ fn majorities_without_a_win_are_a_cause_unless_the_test_explains_them() {
     assert_eq!((analysis.outcome, analysis.suspicions), (Outcome::Holds, vec![]));
     assert_eq!(
         analysis.diagnoses[0].causes[0].shown[0].text,
-        "S1 and S2 had the votes of a majority in 6 elections, and won none."
+        "S1 and S2 had the votes of a majority in 6 elections; no win was recognised."
     );
     let no_win = text.replace("003015 LEAD S0 T1 converting to Leader\n", "");
     let no_leader =

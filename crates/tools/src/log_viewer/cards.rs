@@ -98,7 +98,7 @@ fn campaign(votes: usize, facts: &ServerFacts) -> String {
     let vote = if facts.is_pre_candidate { "pre-vote" } else { "vote" };
     match (votes, facts.quorum) {
         (..=1, None) => format!("Asks for {vote}s"),
-        (..=1, Some(needed @ 2..)) => format!("Only its own {vote}, needs {}", number(needed)),
+        (..=1, Some(needed @ 2..)) => format!("Asks for {vote}s, needs {}", number(needed)),
         (_, Some(needed)) => format!("Has {votes} of {needed} {vote}s"),
         (_, None) => format!("Has {} {vote}s", number(votes)),
     }

@@ -3,8 +3,8 @@
 
 use crate::{CauseKind, Format, Refusal};
 
-pub(super) const AFTER_PAUSE: &str =
-    "Look for a suspended process or virtual machine, swapping, or a disk that hung.";
+pub(super) const AFTER_REPLACEMENT: &str = "Read the old leader's log and its system's at that time. \
+    Look for a restart, a suspended process, a disk that hung or a network fault.";
 
 /// The product-specific commands, settings and metrics that advice refers to.
 struct Product {
@@ -136,7 +136,7 @@ fn for_author(kind: CauseKind) -> &'static str {
              AppendEntries handler."
         }
         DisruptiveServer => {
-            "Find out why heartbeats did not reach that server. If the test cut it off, this is \
+            "Find out whether heartbeats reached that server. If the test cut it off, this is \
              normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6)."
         }
         EmptyDisk => {
@@ -174,7 +174,7 @@ pub(super) fn after_refusal(reason: Refusal, format: Format) -> Option<String> {
                 .to_owned()
         }
         (Refusal::HasLeader, _) => {
-            "Find out why the leader's heartbeats do not reach the candidate.".to_owned()
+            "Find out whether the leader's heartbeats reach the candidate.".to_owned()
         }
         (Refusal::NotAMember, _) => next_step(CauseKind::NotAVoter, format),
         (Refusal::StaleTerm, None) => {

@@ -32,7 +32,7 @@ pub(super) fn stalled(cx: &RunContext) -> Option<Explanation> {
     let span = cx.span(stored, last).filter(|span| span.0 >= OVERDUE_US)?;
 
     // The entry is overdue. See what the followers answered, to tell why.
-    let text = format!("{name} stored entry {index}, and had not committed it {span} later.");
+    let text = format!("{name} stored entry {index}, and was still running {span} later.");
     let mut shown = vec![
         statement(text, [stored, last]),
         statement(format!("No commit beyond entry {committed} was recognised."), [commit_event]),
@@ -65,20 +65,20 @@ pub(super) fn stalled(cx: &RunContext) -> Option<Explanation> {
             format!("{name}'s requests stay behind what {} acknowledged.", cx.names(ignored));
         let link = leadership.links[ignored.iter().next()?.index()];
         shown.push(statement(text, link.last_events()));
-        let summary = format!("{name} no longer reacts to its followers' answers.");
+        let summary = format!("{name}'s requests stay behind its followers' answers.");
         let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown);
-        return Some(explanation.suggesting("Its requests arrive, but the answers do not."));
+        return Some(explanation.suggesting("Its requests arrive, but the answers may be lost."));
     }
 
     // Otherwise a majority may have the entry, or a follower may keep rejecting it.
     let suggestion = if history.size.is_some_and(|size| holders.len() + 1 >= size.quorum) {
         let text = format!("{} acknowledged it, which makes a majority.", cx.names(holders));
         shown.push(statement(text, acks));
-        Some("The leader does not get the acknowledgements, or does not count them.")
+        Some("The leader may not get the acknowledgements, or may not count them.")
     } else if let Some((server, (count, event))) = rejection {
         let text = format!("{} rejected the last {count} requests.", cx.name(server));
         shown.push(statement(text, [event]));
-        Some("The leader does not go back far enough to find where the logs agree.")
+        Some("The leader may not go back far enough to find where the logs agree.")
     } else {
         None
     };
@@ -86,7 +86,7 @@ pub(super) fn stalled(cx: &RunContext) -> Option<Explanation> {
     // The leader's log alone, without any answers, shows the stall but not its cause.
     let is_alone = cx.run.speakers.len() == 1 && links().all(|(_, link)| link.answered == 0);
     let advice = if is_alone { "; the followers' logs would show why" } else { "" };
-    let summary = format!("The commit index has been stuck at {committed} for {span}{advice}.");
+    let summary = format!("No commit beyond entry {committed} was recognised for {span}{advice}.");
     let mut explanation = Explanation::new(cx, CauseKind::CommitStalled, summary, shown);
     explanation.cause.suggests = suggestion.map(str::to_owned);
     explanation.is_symptom = is_alone;

@@ -143,13 +143,14 @@ fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
     }
     let names = cx.names(ballots.iter().map(|ballot| ballot.candidate).collect());
     let campaigns = ballots.len();
-    let text =
-        format!("{names} had the votes of a majority in {campaigns} elections, and won none.");
+    let text = format!(
+        "{names} had the votes of a majority in {campaigns} elections; no win was recognised."
+    );
     let summary =
         format!("A majority voted for a candidate {campaigns} times, but no win was recognised.");
     let shown = vec![statement(text, ballots[0].events.iter().copied())];
     let explanation = Explanation::new(cx, CauseKind::VotesUncounted, summary, shown);
-    Some(explanation.suggesting("The votes are not counted, or not before the next timeout."))
+    Some(explanation.suggesting("The votes may not be counted, or not before the next timeout."))
 }
 
 fn tester_says(cx: &RunContext, message: &str) -> bool {

@@ -8,7 +8,6 @@ use crate::diagnosis::history::WarningKind;
 use crate::diagnosis::lengths;
 use crate::diagnosis::run_context::{RunContext, statement, times};
 use crate::{CauseKind, Detail, Format, Server, Servers, Span, Statement};
-use raftbank_text::plural;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
@@ -85,10 +84,10 @@ pub(super) fn describe(cx: &RunContext, server: Server, downtime: &Downtime) -> 
     let text = match (stop, restart) {
         (Some(stop), _) => format!("{name} {}, and was down{length}.", cx.stop_verb(stop)),
         (None, Some(_)) => {
-            format!("{name} was down{length}, and restarted without having logged a shutdown.")
+            format!("{name} was down{length}, and restarted; no shutdown was recognised.")
         }
         (None, None) => {
-            format!("{name} was down{length}: its log breaks off, and it refuses connections.")
+            format!("{name} was down{length}: it refused connections.")
         }
     };
     statement(text, stop.or(known.map(|range| range.events[0])).into_iter().chain(restart))
@@ -120,13 +119,10 @@ fn majority_down(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u64>)> 
     let summary = format!("{} were down, which left no majority.", cx.names(down));
     let advice =
         "If they were not stopped on purpose, read their last lines and their systems' logs.";
-    let mut explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown)
+    let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown)
         .advising(advice)
         .ranked_as(CauseKind::DisruptiveServer)
         .current_if(outage.is_ongoing);
-    if downtimes.iter().all(|(_, downtime)| downtime.stop.is_none()) {
-        explanation = explanation.suggesting("They crashed or were killed.");
-    }
     Some((explanation, outage.from_us..=outage.until_us))
 }
 
@@ -161,13 +157,11 @@ fn crashes(cx: &RunContext, found: &[Explanation]) -> Option<Explanation> {
         return None;
     }
     shown.truncate(DOWNTIMES_SHOWN);
-    let summary = format!("{} went down without logging a shutdown.", cx.names(servers));
-    let suggestion =
-        plural(servers.len(), "It crashed or was killed.", "They crashed or were killed.");
+    let summary = format!("{} went down; no shutdown was recognised.", cx.names(servers));
     let is_current =
         members::down_at(cx, cx.last_event()).iter().any(|server| servers.contains(server));
     let explanation = Explanation::new(cx, CauseKind::ServerDown, summary, shown);
-    Some(explanation.suggesting(suggestion).current_if(is_current))
+    Some(explanation.current_if(is_current))
 }
 
 /// Whether `event` is a failed message to a server that was down, stopping or starting.

@@ -27,7 +27,7 @@ pub(in crate::diagnosis) enum LeaderLoss {
     Stopped,
     /// The leader was removed from the cluster.
     Removed,
-    /// The leader kept its process, but learned of its successor only later, at this event.
+    /// The leader was replaced during a gap in its lines. This event shows that it no longer led.
     Absent(usize),
     /// The leader lost its quorum. `silent` holds the followers that stopped answering, and is
     /// empty if only the step-down shows the loss.
@@ -88,7 +88,7 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     }
 
     // A paused leader also loses its majority, so test for the pause first.
-    if let Some(event) = woke_up(cx, period) {
+    if let Some(event) = late_step_down(cx, period) {
         return Some(LeaderLoss::Absent(event));
     }
     if kind == Some(EndKind::QuorumLost) || cx.is_blocking(silent) {
@@ -178,8 +178,8 @@ pub(super) fn fatal_downtime<'a>(
     }
 }
 
-/// Returns the step-down of a leader that printed nothing while the others replaced it.
-fn woke_up(cx: &RunContext, period: &LeaderPeriod) -> Option<usize> {
+/// Returns the step-down of a leader that has no event while the others replaced it.
+fn late_step_down(cx: &RunContext, period: &LeaderPeriod) -> Option<usize> {
     if !cx.has_measured_outages() {
         return None;
     }

@@ -95,7 +95,7 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let LeaderLoss::MajorityLost { silent } = group.loss else { return None };
     let in_term = cx.in_terms([leadership.term]);
     let mut shown = Vec::new();
-    let mut suggestion = "The leader was cut off, or most of its followers were down or too slow.";
+    let suggestion = "The leader was cut off, or most of its followers were down or too slow.";
 
     // Cite the shortest silence, which holds for all of these followers.
     let links = silent.iter().map(|follower| &leadership.links[follower.index()]);
@@ -103,7 +103,9 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
         let span = Span(silence::duration_us(cx, link));
         let span = if cx.history.shows.times { format!(" for {span}") } else { String::new() };
         let followers = cx.names(silent);
-        let text = format!("{name} kept sending{in_term}{span}, with no answer from {followers}.");
+        let text = format!(
+            "{name} kept sending{in_term}{span}; no answer from {followers} was recognised."
+        );
         shown.push(statement(text, link.last_events()));
     }
 
@@ -114,9 +116,8 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
             shown.push(statement(text, [end.event]));
         }
         Some(end) if silent.is_empty() => {
-            let text = format!("{name} stepped down{in_term}, without a higher term.");
+            let text = format!("{name} stepped down{in_term}; no higher term was recognised.");
             shown.push(statement(text, [end.event]));
-            suggestion = "No majority's answers reached it.";
         }
         _ => {}
     }
@@ -141,9 +142,11 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
     // If enough servers are known to have been down, no suggestion is needed.
     let down = members::down_at(cx, until);
     shown.extend(members::stops(cx, down, until));
+    let is_stated = leadership.end.is_some_and(|end| end.kind == EndKind::QuorumLost);
+    let lost = if is_stated || cx.is_blocking(down) { "lost" } else { "seems to have lost" };
     let summary = match group.all.len() {
-        1 => format!("{name} lost its majority{in_term}."),
-        count => format!("The leader lost its majority {}.", times(count)),
+        1 => format!("{name} {lost} its majority{in_term}."),
+        count => format!("The leader {lost} its majority {}.", times(count)),
     };
     let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown);
     Some(if cx.is_blocking(down) { explanation } else { explanation.suggesting(suggestion) })
@@ -180,7 +183,7 @@ fn disrupted(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let count = group.all.iter().filter(|(_, _, loss)| *loss == group.loss).count();
     let summary = format!("{name} deposed a working leader{}.", repeatedly(count));
     let explanation = Explanation::new(cx, CauseKind::DisruptiveServer, summary, shown);
-    Some(explanation.suggesting(format!("{name} did not get the leader's heartbeats.")))
+    Some(explanation.suggesting(format!("{name} may have missed the leader's heartbeats.")))
 }
 
 /// Explains the same as [`disrupted`], where the evidence is the leader's line about a higher term.
@@ -201,39 +204,39 @@ fn stopped(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let Leadership { leader, term, end, .. } = *group.leadership;
     let (name, term) = (cx.name(leader), cx.term(term));
     let stop = end.filter(|end| end.kind == EndKind::Stopped);
-    let is_stated = stop.is_some();
-    let verb = stop.map_or("went down", |stop| cx.stop_verb(stop.event));
-    let summary = format!("{name} {verb} while it led{term}.");
-    let shown = vec![match (stop, fatal_downtime(cx, group.period)) {
+    let downtime = fatal_downtime(cx, group.period);
+    let summary = match (stop, downtime.and_then(|downtime| downtime.known)) {
+        (Some(stop), _) => format!("{name} {} while it led{term}.", cx.stop_verb(stop.event)),
+        (None, Some(_)) => format!("{name} went down while it led{term}."),
+        // It may have stepped down first, in lines that are missing.
+        (None, None) => format!("{name} led{term}, and later restarted."),
+    };
+    let shown = vec![match (stop, downtime) {
         (Some(stop), _) => statement(summary.clone(), [stop.event]),
         (_, Some(downtime)) => downtime::describe(cx, leader, downtime),
-        _ => statement(
-            format!("{name} led{term}, and started again without having stepped down."),
-            [end?.event],
-        ),
+        _ => statement(summary.clone(), [end?.event]),
     }];
     let summary = match group.all.len() {
         1 => summary,
         count => format!("The leader stopped {}.", times(count)),
     };
-    let explanation = Explanation::new(cx, CauseKind::LeaderStopped, summary, shown);
-    Some(if is_stated { explanation } else { explanation.suggesting("It crashed or was killed.") })
+    Some(Explanation::new(cx, CauseKind::LeaderStopped, summary, shown))
 }
 
-/// Explains a leader that learned of its successor only later.
+/// Reports a leader that was replaced during a gap in its lines. A pause, a partition and a restart
+/// all look like that in an excerpt, so none of them is suggested.
 fn absent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let LeaderLoss::Absent(end) = group.loss else { return None };
     let (name, next) = (cx.name(group.leadership.leader), group.period.next?);
     let (delay, successor) = (cx.span(next.begin, end)?, cx.name(next.leader));
     let text = format!(
-        "{name} did not restart, and stepped down only {delay} after {successor} was elected."
+        "{successor} was elected {delay} before the first recognised sign that {name} no longer led."
     );
     let shown = vec![statement(text, [end, next.begin])];
     let term = cx.term(group.leadership.term);
-    let summary = format!("The others lost contact with {name} while it led{term}.");
-    let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown);
-    let suggestion = "Its process was paused or frozen, or it was cut off.";
-    Some(explanation.suggesting(suggestion).advising(advice::AFTER_PAUSE))
+    let summary = format!("{name} led{term}, and was replaced.");
+    let explanation = Explanation::new(cx, CauseKind::Unreachable, summary, shown);
+    Some(explanation.advising(advice::AFTER_REPLACEMENT))
 }
 
 /// Explains the latest of these losses around which the leader reported delays.
@@ -263,12 +266,11 @@ fn follower_silent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let (leadership, campaign) = (group.leadership, group.period.first_campaign_of(server)?);
     let (name, follower) = (cx.name(leadership.leader), cx.name(server));
     let term = cx.term(leadership.term);
-    let text =
-        format!("{follower} stopped answering {name}, which led{term}, and started an election.");
+    let text = format!("{follower} started an election while {name} led{term}.");
     let events: Vec<_> =
         leadership.links[server.index()].last_events().chain([campaign.begin]).collect();
     let explanation = Explanation::stating(cx, CauseKind::Unreachable, text, &events);
-    Some(explanation.suggesting(format!("{name}'s messages did not reach {follower}.")))
+    Some(explanation.suggesting(format!("{name}'s messages may not have reached {follower}.")))
 }
 
 fn transferred(cx: &RunContext, group: &Group) -> Option<Explanation> {

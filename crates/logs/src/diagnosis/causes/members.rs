@@ -140,7 +140,7 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
         } else if let Some(stop) = history.member(restart.server).stopped
             && history.format == Format::Etcd
         {
-            let text = format!("{name} {} before it voted.", cx.stop_verb(stop));
+            let text = format!("{name} then {}.", cx.stop_verb(stop));
             shown.push(statement(text, [stop]));
         }
     }
@@ -194,7 +194,7 @@ pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
     });
     let names = cx.names(warnings.clone().map(|warning| warning.server).collect());
     let first = warnings.next()?.event;
-    let text = format!("{names} did not start an election (not a voter, or no known peers).");
+    let text = format!("{names} declined to start an election (not a voter, or no known peers).");
     let explanation = Explanation::stating(cx, CauseKind::NotAVoter, text, &[first]);
     let suggestion = "The server had not joined a cluster as a voter, or was removed from it.";
     cx.current_leader().is_none().then(|| explanation.suggesting(suggestion))

@@ -172,7 +172,9 @@ fn quota(cx: &RunContext) -> Option<Explanation> {
     }
     let summary = match cleared {
         Some(_) => "The cluster refused writes while its database was over its space quota.",
-        None => "The cluster refuses writes: its database has reached its space quota.",
+        None => {
+            "The database has reached its space quota, which blocks writes until the alarm is cleared."
+        }
     };
     let advice =
         "Compact and defragment, or raise --quota-backend-bytes; then run `etcdctl alarm disarm`.";

@@ -132,13 +132,13 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let (asked, names) = (asked(cx, tallies), cx.names(silent));
     let has_silent_candidate = candidates(tallies).iter().any(|server| silent.contains(server));
     let outcome = if tallies.iter().all(Tally::is_ignored_by_all) || has_silent_candidate {
-        "got no answer".to_owned()
+        "no answer was recognised".to_owned()
     } else {
-        format!("got no answer from {names}")
+        format!("no answer from {names} was recognised")
     };
     let requests = [&tallies[0], &tallies[tallies.len() - 1]];
     let requests = requests.map(|tally| tally.campaign.request.unwrap_or(tally.campaign.begin));
-    let text = format!("{asked}{} and {outcome}.", in_terms(cx, tallies));
+    let text = format!("{asked}{}; {outcome}.", in_terms(cx, tallies));
     let mut shown = vec![statement(text, requests)];
 
     // Add why they were silent, if messages to them failed or they had stopped.
@@ -159,7 +159,7 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let down: Servers = down.filter(|peer| silent.contains(*peer)).collect();
     shown.extend(super::members::stops(cx, down, requests[1]));
 
-    let summary = format!("{asked} and {outcome}.");
+    let summary = format!("{asked}; {outcome}.");
     Explanation::new(cx, CauseKind::Unanswered, summary, shown)
 }
 
@@ -169,27 +169,22 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
     let is_cited = |answer: &&&Answer| answer.refusal == Some(reason.unwrap_or(Refusal::Unstated));
     let cited: Vec<_> = refusals.filter(is_cited).collect();
     let voters = cx.names(cited.iter().map(|answer| answer.voter).collect());
-    let is_always_refused =
-        tallies.iter().all(|tally| tally.grants.is_empty() && tally.campaign.is_own)
-            && tallies.len() > 1;
     let because = match reason {
         Some(Refusal::OutdatedLog) => ": the candidate's log was behind",
         Some(Refusal::HasLeader) => ": the voter still had a leader",
         Some(Refusal::StaleTerm) => ": the candidate's term was out of date",
         Some(Refusal::NotAMember) => ": the candidate was not in the voter's configuration",
         Some(_) => "",
-        None => ", for no valid reason",
+        None => "; no valid reason was recognised",
     };
-    let outcome =
-        if is_always_refused { ", and every answer was a refusal" } else { " and got refusals" };
     let (asked, first) = (asked(cx, tallies), tallies[0].campaign);
     let events = [cited[0].event, cited[cited.len() - 1].event];
     let count = repeatedly(cited.len());
 
     let why = match reason {
         None => format!(
-            "{voters} refused{count} without having voted in that term, and without a more \
-             up-to-date log than the candidate's."
+            "{voters} refused{count}; neither an earlier vote in that term nor a more \
+             up-to-date log than the candidate's was recognised."
         ),
         Some(Refusal::Unstated) => {
             format!("{voters} refused{count}; no reason was recognised.")
@@ -198,15 +193,17 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
     };
     let mut shown = vec![statement(why, events)];
     if first.is_own {
-        let text = format!("{asked}{}{outcome}.", in_terms(cx, tallies));
+        let text = format!("{asked}{} and got refusals.", in_terms(cx, tallies));
         shown.insert(0, statement(text, [first.request.unwrap_or(first.begin)]));
     }
-    let summary = format!("{asked}{outcome}{because}.");
+    let summary = format!("{asked} and got refusals{because}.");
     let explanation = Explanation::new(cx, CauseKind::VotesRefused, summary, shown);
 
     let Some(reason) = reason else {
         return explanation
-            .suggesting("The voters keep their vote from an earlier term, or compare logs wrongly.")
+            .suggesting(
+                "The voters may keep their vote from an earlier term, or compare logs wrongly.",
+            )
             .advising(
                 "Check that votedFor is cleared whenever the term rises, and that a log that is \
                  equally up to date gets the vote (Raft paper, §5.4.1).",
@@ -214,11 +211,9 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
     };
     let explanation = match reason {
         Refusal::HasLeader => {
-            explanation.suggesting("The leader reaches the voter, but not the candidate.")
+            explanation.suggesting("The leader reaches the voter, but may not reach the candidate.")
         }
-        Refusal::NotAMember => {
-            explanation.suggesting("The candidate was removed, and has not learned of it.")
-        }
+        Refusal::NotAMember => explanation.suggesting("The candidate may have been removed."),
         _ => explanation,
     };
     match advice::after_refusal(reason, cx.history.format) {
@@ -230,14 +225,15 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
 fn candidate_lost_leader(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let (names, first) = (cx.names(candidates(tallies)), &tallies[0]);
     let summary = format!("{names} lost contact with a leader that the others kept.");
-    let text = format!("{names} stopped answering the leader, and {}.", started(cx, tallies));
+    let text = format!("{names} {}.", started(cx, tallies));
     let refusals = first.refusals.iter().map(|answer| answer.event);
     let shown = vec![
         statement(text, [first.campaign.begin]),
         statement("The others refused, since they still had that leader.".to_owned(), refusals),
     ];
-    Explanation::new(cx, CauseKind::Unreachable, summary, shown)
-        .suggesting(format!("Messages from {names} arrive, but the leader's to {names} do not."))
+    Explanation::new(cx, CauseKind::Unreachable, summary, shown).suggesting(format!(
+        "Messages from {names} arrive, but the leader's to {names} may be lost."
+    ))
 }
 
 fn split(cx: &RunContext, tallies: &[Tally]) -> Explanation {
@@ -253,7 +249,7 @@ fn split(cx: &RunContext, tallies: &[Tally]) -> Explanation {
         (Some(terms), 2..) => {
             format!("{} had rival candidates and no known winner: {names}.", capitalize(&terms))
         }
-        _ => format!("{names} {} and did not win.", started(cx, tallies)),
+        _ => format!("{names} {}; no win was recognised.", started(cx, tallies)),
     };
     let mut shown = vec![statement(text, first_term.map(|tally| tally.campaign.begin))];
 
@@ -272,8 +268,10 @@ fn uncounted(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let (names, first) = (cx.names(candidates(tallies)), &tallies[0]);
     let count = repeatedly(tallies.len());
     let summary = format!("A majority voted for {names}{count}, but no win was recognised.");
-    let text =
-        format!("{names} had the votes of a majority{} and did not lead.", in_terms(cx, tallies));
+    let text = format!(
+        "{names} had the votes of a majority{}; no win was recognised.",
+        in_terms(cx, tallies)
+    );
     let grants = first.grants.iter().map(|answer| answer.event);
     let shown = vec![statement(text, [first.campaign.begin].into_iter().chain(grants))];
     Explanation::new(cx, CauseKind::VotesUncounted, summary, shown).suggesting(

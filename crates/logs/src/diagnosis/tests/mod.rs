@@ -166,13 +166,13 @@ fn a_leader_that_nobody_answers_has_lost_its_majority() {
     check(
         &text,
         expect![[r#"
-        stuck: A leads term 1, but cannot commit. It lost its majority in term 1.
-        - A became leader of term 1.
-        majority-lost
-          shows: A kept sending in term 1 for 1 s, with no answer from B and C.
-          suggests: The leader was cut off, or most of its followers were down or too slow.
-          next: If the test did not disconnect or stop those servers, look for a deadlock in the AppendEntries handler.
-    "#]],
+            stuck: A leads term 1, but seems unable to commit. It seems to have lost its majority in term 1.
+            - A became leader of term 1.
+            majority-lost
+              shows: A kept sending in term 1 for 1 s; no answer from B and C was recognised.
+              suggests: The leader was cut off, or most of its followers were down or too slow.
+              next: If the test did not disconnect or stop those servers, look for a deadlock in the AppendEntries handler.
+        "#]],
     );
 }
 
@@ -185,7 +185,7 @@ fn missing_replies_are_not_evidence_if_replies_are_never_printed() {
         &repeat(1..=6, 300, &rounds),
         expect![[r#"
             stuck: A had no leader for the last 1.5 s. No cause was recognised.
-            - A started elections in terms 1 to 6 and won none.
+            - A started 6 elections in terms 1 to 6; no win was recognised.
         "#]],
     );
 }
@@ -201,14 +201,14 @@ fn refusals_without_a_reason_point_to_the_voter() {
     check(
         &format!("{ELECTED}300 CRASH A\n{}", repeat(2..=6, 300, &round)),
         expect![[r#"
-            stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal, for no valid reason.
+            stuck: No leader was recognised for the last 1.5 s. B asked for votes 5 times and got refusals; no valid reason was recognised.
             - A became leader of term 1.
             - A stopped while it led.
-            - B started elections in terms 2 to 6 and won none.
+            - B started 5 elections in terms 2 to 6; no win was recognised.
             votes-refused
-              shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
-              shows: C refused 5 times without having voted in that term, and without a more up-to-date log than the candidate's.
-              suggests: The voters keep their vote from an earlier term, or compare logs wrongly.
+              shows: B asked for votes 5 times in terms 2 to 6 and got refusals.
+              shows: C refused 5 times; neither an earlier vote in that term nor a more up-to-date log than the candidate's was recognised.
+              suggests: The voters may keep their vote from an earlier term, or compare logs wrongly.
               next: Check that votedFor is cleared whenever the term rises, and that a log that is equally up to date gets the vote (Raft paper, §5.4.1).
             leader-stopped
               shows: A stopped while it led term 1.
@@ -219,12 +219,12 @@ fn refusals_without_a_reason_point_to_the_voter() {
     check(
         &format!("{ELECTED}{ahead}{}", repeat(2..=6, 300, &round)),
         expect![[r#"
-            stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal: the candidate's log was behind.
+            stuck: No leader was recognised for the last 1.5 s. B asked for votes 5 times and got refusals: the candidate's log was behind.
             - A became leader of term 1.
             - A stopped while it led.
-            - B started elections in terms 2 to 6 and won none.
+            - B started 5 elections in terms 2 to 6; no win was recognised.
             votes-refused
-              shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
+              shows: B asked for votes 5 times in terms 2 to 6 and got refusals.
               shows: C refused 5 times: the candidate's log was behind.
               next: A server with the newer log must be able to time out: reset the election timer when a vote is granted, and not when one is refused.
             leader-stopped
@@ -247,7 +247,7 @@ fn simultaneous_candidates_split_the_votes() {
     check(
         &repeat(1..=5, 300, &round),
         expect![[r#"
-            stuck: No leader for the last 1.2 s. The votes were split in terms 1 to 5.
+            stuck: No leader was recognised for the last 1.2 s. The votes were split in terms 1 to 5.
             - A and B started 10 elections in terms 1 to 5; no win was recognised.
             split-votes
               shows: Terms 1 to 5 had rival candidates and no known winner: A and B.
@@ -264,12 +264,12 @@ fn votes_that_elect_nobody_are_uncounted() {
     check(
         &(ELECTED.to_owned() + &repeat(2..=6, 300, &round)),
         expect![[r#"
-            stuck: No leader for the last 1.2 s. A majority voted for B 4 times, but no win was recognised.
+            stuck: No leader was recognised for the last 1.2 s. A majority voted for B 4 times, but no win was recognised.
             - A became leader of term 1.
             - B stopped following A.
-            - B started elections in terms 2 to 6 and won none.
+            - B started 5 elections in terms 2 to 6; no win was recognised.
             votes-uncounted
-              shows: B had the votes of a majority in terms 2 to 5 and did not lead.
+              shows: B had the votes of a majority in terms 2 to 5; no win was recognised.
               suggests: The answers are lost, come after the next timeout, or are not counted; or the win is not logged.
               next: Check that the candidate counts its own vote, acts on each answer as it arrives, and waits longer than a round trip.
         "#]],
@@ -310,14 +310,14 @@ fn a_server_that_returns_with_a_high_term_disrupts() {
         expect![[r#"
             recovered: The leader changed once, and B leads term 6 at the end. C deposed a working leader.
             - A became leader of term 1.
-            - C started elections in terms 2 to 5 and won none.
+            - C started 4 elections in terms 2 to 5; no win was recognised.
             - A learned of term 5 and stepped down.
             - B became leader of term 6, after between 300 ms and 308 ms without a working leader.
             disruptive-server
               shows: C was a candidate in terms 2 to 5 while A led the others.
               shows: Its term made A step down.
-              suggests: C did not get the leader's heartbeats.
-              next: Find out why heartbeats did not reach that server. If the test cut it off, this is normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6).
+              suggests: C may have missed the leader's heartbeats.
+              next: Find out whether heartbeats reached that server. If the test cut it off, this is normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6).
         "#]],
     );
 }
@@ -329,13 +329,13 @@ fn an_acknowledged_entry_that_is_not_committed_is_stalled() {
     check(
         &format!("{ELECTED}{stored}{}", repeat(3..=20, 100, &round)),
         expect![[r#"
-            stuck: A leads term 1, but cannot commit. The commit index has been stuck at 1 for 1.8 s.
+            stuck: A leads term 1, but seems unable to commit. No commit beyond entry 1 was recognised for 1.8 s.
             - A became leader of term 1.
             commit-stalled
-              shows: A stored entry 2, and had not committed it 1.8 s later.
+              shows: A stored entry 2, and was still running 1.8 s later.
               shows: No commit beyond entry 1 was recognised.
               shows: B acknowledged it, which makes a majority.
-              suggests: The leader does not get the acknowledgements, or does not count them.
+              suggests: The leader may not get the acknowledgements, or may not count them.
               next: Print nextIndex and matchIndex after each answer, and check the rule that advances commitIndex (Raft paper, figure 2).
         "#]],
     );
@@ -347,9 +347,9 @@ fn a_leader_alone_shows_the_stall_but_not_its_cause() {
     check(
         &(stored.to_owned() + &heartbeats(1..=30, &[])),
         expect![[r#"
-        stuck: A leads term 1, but cannot commit. The commit index has been stuck at 1 for 1.5 s; the followers' logs would show why.
-        - A became leader of term 1.
-    "#]],
+            stuck: A leads term 1, but seems unable to commit. No commit beyond entry 1 was recognised for 1.5 s; the followers' logs would show why.
+            - A became leader of term 1.
+        "#]],
     );
 }
 
@@ -382,9 +382,9 @@ fn advice_is_specific_to_the_product() {
     check(
         &hashicorp(&[follower, "no known peers, aborting election"]),
         expect![[r#"
-            unknown: The log reader cannot tell whether the cluster could commit. 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
+            unknown: The log reader cannot tell whether the cluster could commit. 10.9.0.1:8300 declined to start an election (not a voter, or no known peers).
             not-a-voter
-              shows: 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
+              shows: 10.9.0.1:8300 declined to start an election (not a voter, or no known peers).
               suggests: The server had not joined a cluster as a voter, or was removed from it.
               next: Compare its ID and address with the Raft peer list (`operator raft list-peers` in Consul, Nomad and Vault), and check how it joins.
         "#]],
@@ -446,12 +446,12 @@ fn an_excerpt_with_repeated_pre_votes_is_stuck() {
     check(
         &etcd(&lines),
         expect![[r#"
-            stuck: The log reader cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times and got no answer.
+            stuck: The log reader cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times; no answer was recognised.
             - b2 led term 7, according to a1.
             - a1 stopped following b2.
             - a1 asked for pre-votes 3 times in 4 s, which leaves the term at 7.
             unanswered
-              shows: a1 asked for pre-votes 3 times and got no answer.
+              shows: a1 asked for pre-votes 3 times; no answer was recognised.
               next: Read the logs of both sides at that time, and check that their peer URLs (port 2380 by default) can be reached.
         "#]],
     );

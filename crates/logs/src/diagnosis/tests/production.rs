@@ -87,7 +87,7 @@ fn a_stated_cause_comes_first_and_is_quoted() {
     let cases = [
         ("error-reason.log", &[Unreachable][..], "x509: certificate has expired"),
         ("fatal-line-missed.log", &[StorageFailure], "fatal error: \"failed to commit tx"),
-        ("kraft4-unanswered.log", &[Unanswered], "5 times and got no answer"),
+        ("kraft4-unanswered.log", &[Unanswered], "5 times; no answer was recognised"),
         ("member-wiped-and-removed", &[EmptyDisk, ServerDown, MembershipChange], "no entries"),
         ("own-shutdown-blames-leader", &[DisruptiveServer], "7ad04e19c3b85622 started an election"),
         ("removed-member.log", &[MembershipChange], "c95be8027f6a1733 was removed"),

@@ -58,3 +58,24 @@ fn a_banner_alone_shows_a_restart() {
 2031-05-06T07:05:01.000Z [INFO]  nomad.raft: entering follower state: follower="Node at a:1 [Follower]""#;
     assert_eq!(restarts(&diagnose(text)), 1);
 }
+
+#[test]
+fn nothing_is_concluded_from_a_missing_restart_or_shutdown() {
+    for (line, summary) in [
+        (
+            "etcdmain: an unknown way to say that it starts",
+            "a11ce001 led term 4, and was replaced.",
+        ),
+        (
+            "etcdserver: restarting member a11ce001 in cluster ff",
+            "led term 4, and later restarted.",
+        ),
+    ] {
+        let diagnosis =
+            diagnose(&format!("{REPLACED}2031-05-06 07:05:09.000100 I | {line}\n{FOLLOWS}"));
+        assert!(diagnosis.headline.contains(summary), "{}", diagnosis.headline);
+        let [cause] = diagnosis.causes.try_into().unwrap();
+        assert_eq!(cause.suggests, None);
+        assert!(cause.shown[0].text.contains("recognised"), "{cause:?}");
+    }
+}

@@ -98,7 +98,7 @@ fn a_paused_leader_is_not_down_and_its_outage_ends_with_its_successor() {
     let diagnosis = diagnose(&parts, &[1, 2, 3]);
     assert_eq!(outages_ms(&diagnosis), [(700, Some(3720))]);
     assert_eq!(states_at(&diagnosis, 25_000), (ServerState::Up, ClusterState::Available));
-    assert_eq!(kinds(&diagnosis), [CauseKind::SlowServer]);
+    assert_eq!(kinds(&diagnosis), [CauseKind::Unreachable]);
     // Its own log does not show when the pause began.
     assert_eq!(states_at(&diagnose(&parts, &[1]), 21_200).1, ClusterState::Unknown);
 }

@@ -85,7 +85,7 @@ fn a_quiet_majority_keeps_its_leader_while_a_member_is_cut_off() {
     log.go_to(log.log().events.len() - 1);
     let summaries = log.cluster(DESKTOP).summaries;
     let states: Vec<_> = summaries.iter().filter_map(|summary| summary.split(',').next()).collect();
-    assert_eq!(states, ["n1: Only its own pre-vote", "n2: Follows n3", "n3: Leads term 3"]);
+    assert_eq!(states, ["n1: Asks for pre-votes", "n2: Follows n3", "n3: Leads term 3"]);
     assert_eq!(log.timeline().reigns.len(), 2);
     let (title, details) = log.sidebar.title_and_details();
     assert_eq!(title, "The cluster could not commit for between 700 ms and 2.3 s.");
