@@ -64,8 +64,8 @@ impl Scenario {
     }
 
     /// Returns a digest that all wordings of a lesson share. It covers the runs, the steps, the
-    /// options' conditions in their order, and the challenge. Do not store it: it may change with
-    /// any release.
+    /// options' conditions in their order, and the challenge. It covers the title too, so that a
+    /// teacher can set the same questions again. Do not store it: it may change with any release.
     #[doc(hidden)]
     pub fn outline(&self) -> Hash {
         let statements = self.statements().map(|(_, statement)| statement);
@@ -86,12 +86,12 @@ impl Scenario {
     }
 }
 
-/// Returns the part of a statement that can affect a mark.
+/// Returns the part of a statement that tells one lesson from another.
 fn without_wording(statement: &Statement) -> Option<Statement> {
     use Statement::*;
     match statement {
-        Title(_) | Spotlight(_) | Caption(_) | Because(_) | Know(_) | Hint(_) | Success(_)
-        | Expect(_) | Check | Why(_) => None,
+        Spotlight(_) | Caption(_) | Because(_) | Know(_) | Hint(_) | Success(_) | Expect(_)
+        | Check | Why(_) => None,
         Step(_) => Some(Step(String::new())),
         Predict(_) => Some(Predict(String::new())),
         Answer { condition, .. } => {

@@ -19,7 +19,6 @@ fn class_after_edit(old: &str, new: &str) -> Class {
 fn a_new_wording_gives_no_second_try_and_no_second_column() {
     for (old, new) in [
         ("crashd", "crashed"),
-        ("Week", "Day"),
         ("Who leads", "Who"),
         ("Nobody", "None"),
         ("run", "because \"Why.\"\n# A comment.\nrun"),
@@ -35,12 +34,13 @@ fn a_new_wording_gives_no_second_try_and_no_second_column() {
 }
 
 #[test]
-fn the_same_question_about_another_run_counts_again() {
+fn the_same_question_about_another_run_or_under_another_title_counts_again() {
     for (old, new) in [
         ("crash S2", "crash S3"),
         ("=3", "=3 seed=9"),
         ("=3", "=3 off=pre-vote"),
         ("10ms", "20ms"),
+        ("Week 3", "Week 4"),
         ("if S1 leads", "if a leader"),
     ] {
         assert_eq!(summaries(&class_after_edit(old, new))[1], "1 of 2 right", "{new}");
