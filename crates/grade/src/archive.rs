@@ -25,9 +25,12 @@ const DEPTH_MAX: usize = 3;
 const DOCUMENT_ENTRIES: [&str; 2] = ["[Content_Types].xml", "mimetype"];
 
 /// The files and folders that operating systems, Git and the exports of mail add.
-const SYSTEM_NAMES: [&str; 8] = [
+const SYSTEM_NAMES: [&str; 11] = [
     ".DS_Store",
     ".git",
+    ".gitattributes",
+    ".gitignore",
+    ".gitkeep",
     ".localized",
     "__MACOSX",
     "Thumbs.db",

@@ -98,12 +98,16 @@ fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
     let mut text = String::new();
     let mut follows_blank = false;
     let mut is_in_picture = false;
+    let mut is_image_part = false;
     for mut line in bytes.split(|byte| *byte == b'\n') {
+        if let Some(media_type) = mime::field(line, "Content-Type") {
+            is_image_part = media_type.starts_with(b"image/");
+        }
         let is_blank = line.trim_ascii().is_empty();
         is_in_picture = is_in_picture && mime::is_base64(line);
         if is_in_picture {
             line = b"";
-        } else if follows_blank && let Some(start) = start_of_picture(line) {
+        } else if follows_blank && let Some(start) = start_of_picture(line, is_image_part) {
             is_in_picture = true;
             line = start;
         }
@@ -122,10 +126,11 @@ fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
     Ok(Extract { text: decode(text.replace('\0', "").as_bytes())?, note: None })
 }
 
-fn start_of_picture(line: &[u8]) -> Option<&[u8]> {
+fn start_of_picture(line: &[u8], is_image_part: bool) -> Option<&[u8]> {
     let start = line.get(..PICTURE_LETTERS)?;
-    (Kind::of(&mime::decode_base64(start)) == Kind::Picture && mime::is_base64(line))
-        .then_some(start)
+    let head = mime::decode_base64(start);
+    let is_picture = Kind::of(&head) == Kind::Picture || (is_image_part && !head.is_ascii());
+    (is_picture && mime::is_base64(line)).then_some(start)
 }
 
 /// Looks for links in a file that is not text, such as a PDF or a browser's shortcut.

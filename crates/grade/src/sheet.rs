@@ -61,7 +61,11 @@ pub fn overview(rows: &[Row]) -> Table {
     columns.push(Column::new("from", rows, origin));
     columns.push(Column::new("lesson", rows, Row::lesson_cell));
     columns.push(Column::new("core path", rows, Row::core_path_summary));
-    columns.extend(form_columns(rows).into_iter().filter(|column| column.heading != SENDER));
+    let of_forms = form_columns(rows).into_iter().filter(|column| column.heading != SENDER);
+    columns.extend(
+        of_forms
+            .map(|column| Column { heading: shortened(&column.heading, FORM_CELL_MAX), ..column }),
+    );
     Table::of(&columns)
 }
 

@@ -46,12 +46,13 @@ fn each_file_in_a_folder_is_graded_or_named() {
         ("class/a.txt", &link),
         ("class/late/b.eml", &link),
         ("class/empty.txt", ""),
-        ("class/.hidden", "x"),
+        ("class/.DS_Store", "x"),
+        ("class/. Suharto/.txt", &link),
     ]);
     let (code, printed) = result_in(&folder, &["grade", "class"]);
-    assert_eq!(printed.matches("1 of 1 right").count(), 2, "{printed}");
+    assert_eq!(printed.matches("1 of 1 right").count(), 3, "{printed}");
     assert!(printed.contains("empty.txt"), "{printed}");
-    assert!(printed.ends_with("1 of 3 could not be read.\n"), "{printed}");
+    assert!(printed.ends_with("1 of 4 could not be read.\n"), "{printed}");
     assert_eq!(code, Some(1));
 }
 

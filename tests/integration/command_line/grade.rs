@@ -37,14 +37,14 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
         ["grade"].into_iter().chain(links.iter().map(|link| &**link)).collect();
     let output = raftbank(&arguments);
     expect![[r#"
-        link    name      lesson             result                                  core path                 notes
-        link 1  Alice     who_may_lead       1 of 2 right: right, wrong              12 of 13 lessons missing
-        link 2  Bob  [2J  who_may_lead       1 of 2 right: skipped, right            12 of 13 lessons missing
-        link 3  Carol     unseat_the_leader  solved at 773.041ms                     13 of 13 lessons missing  same name as link 4 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
-        link 4  Carol     unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  same name as link 3 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
-        link 5                               cannot be read: a part of it is missing or altered. Some programs cut long addresses. Ask for the whole link again
-        link 6                               cannot be read: it has neither answers nor a solution. It was cut at an '&', or made in Share without a name
-        link 7  Dave                         cannot be read: it answers the questions of another version of the lesson
+        name       lesson             result                                  core path                 link    notes
+        Alice      who_may_lead       1 of 2 right: right, wrong              12 of 13 lessons missing  link 1
+        Bob  [2J   who_may_lead       1 of 2 right: skipped, right            12 of 13 lessons missing  link 2
+        Carol      unseat_the_leader  solved at 773.041ms                     13 of 13 lessons missing  link 3  same name as link 4 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
+        Carol      unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  link 4  same name as link 3 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
+        (no name)                     cannot be read: a part of it is missing or altered. Some programs cut long addresses. Ask for the whole link again                            link 5
+        (no name)                     cannot be read: it is a lesson's address, with neither answers nor a solution. Ask for the whole link from 'Hand in your answers'                            link 6
+        Dave                          cannot be read: it answers the questions of another version of the lesson                            link 7
 
         Missed by 1 of 2: Who may lead, step 1
           S3 missed block 2, and S1, the leader, has crashed. S3 starts term 2 and asks for votes. Does S2 vote for S3?

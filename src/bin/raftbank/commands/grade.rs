@@ -124,6 +124,10 @@ fn print(mut table: Table) {
         line[..=path_column].rotate_left(1);
     }
 
+    // A row without a name would otherwise look like the rest of the one above.
+    for line in table.cells.iter_mut().filter(|line| line[0].is_empty()) {
+        "(no name)".clone_into(&mut line[0]);
+    }
     let lines = || std::iter::once(&table.heading).chain(&table.cells);
     let width = |column: usize| {
         let widths = lines().map(|line| line[column].chars().count());

@@ -76,6 +76,27 @@ pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     assert_eq!(csv.text.replace("\"\"", "").lines().collect::<Vec<_>>(), expected);
 }
 
+/// Long senders, reasons and notes do not make a row higher until it is opened.
+pub async fn twelve_students_fit_a_laptops_window(page: &Page) {
+    page.set_viewport(1280, 720).await;
+    page.open_from_learn("Grade homework").await;
+    page.text_field("Links to grade").click().await;
+    let mails = (0..12).map(|student| {
+        let link = if student == 0 { "https://example.org/#lesson=terms" } else { ONE_LESSON };
+        format!(
+            "From: A student with a long name <student{student}@mail.example.org>\n\n{link}\n\n"
+        )
+    });
+    page.run(PASTE, vec![mails.collect::<String>().into(), "".into()]).await;
+    page.sidebar().shows("11 submissions are graded. 1 cannot be read.").await;
+    let fits = "const table = document.querySelector('.grade-table').getBoundingClientRect();
+        return table.bottom <= innerHeight && table.right <= document.querySelector('aside').offsetLeft";
+    assert_eq!(page.run(fits, vec![]).await, true);
+    let class = page.find("table", "Class");
+    class.button("no name").click().await;
+    class.shows("paste 1:1").await;
+}
+
 /// Rows wait for the lessons' texts, and a failed download can be repeated. A cut link says so.
 pub async fn grading_reports_a_cut_link_and_missing_lessons(page: &Page) {
     let sidebar = page.sidebar();

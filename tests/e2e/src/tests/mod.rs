@@ -273,6 +273,7 @@ pub const TESTS: &[Test] = tests![
     written_work::work_is_saved_and_deleted_while_local_storage_is_full,
     written_work::a_deletion_that_misses_the_copy_says_so_and_is_completed_later,
     homework::grading_reports_a_cut_link_and_missing_lessons,
+    homework::twelve_students_fit_a_laptops_window,
     released::released_runs_open_by_script_file_and_link,
     released::released_links_open_a_step_a_solution_and_the_lab,
     released::files_open_despite_encoding_and_line_wrapping,

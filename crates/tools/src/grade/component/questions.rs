@@ -9,7 +9,7 @@ pub(super) fn view(questions: &[QuestionTally]) -> Html {
         if !questions.is_empty() {
             <section class="grade-questions" aria-labelledby="grade-questions">
                 <h2 id="grade-questions">{ "Questions, most often missed first" }</h2>
-                <p>{ "Each student counts once, with its first answer. A skipped question counts as missed." }</p>
+                <p>{ "Each student counts once, with their first answer. A skipped question counts as missed." }</p>
                 <ol>{ for questions.iter().map(question) }</ol>
             </section>
         }

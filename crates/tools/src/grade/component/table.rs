@@ -81,7 +81,7 @@ fn ClassRow(RowProps { heading, row, cells }: &RowProps) -> Html {
                 <tr class="grade-opened">
                     <td colspan={heading.len().to_string()}>
                         <p>{ &row.source }</p>
-                        { for row.notes.iter().map(|note| html! { <p class="grade-notes">{ raftbank_text::sentence(note) }</p> }) }
+                        <>{ for row.notes.iter().map(|note| html! { <p class="grade-notes">{ raftbank_text::sentence(note) }</p> }) }</>
                         { lessons(row) }
                     </td>
                 </tr>

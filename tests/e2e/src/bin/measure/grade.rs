@@ -31,7 +31,7 @@ const GRADE: &str = "
       const start = performance.now();
       document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
       let [drawn, longest] = [start, 0];
-      while (document.querySelectorAll('.grade-table [aria-expanded]').length < students) {
+      while (document.querySelectorAll('.grade-result:not(.is-waiting, .is-unreadable)').length < students) {
         await new Promise(requestAnimationFrame);
         longest = Math.max(longest, performance.now() - drawn);
         drawn = performance.now();
