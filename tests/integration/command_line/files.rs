@@ -108,7 +108,8 @@ fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
         ("audit", format!(r#"{{"bank":{deep}}}"#), "invalid type: sequence"),
         ("audit", format!(r#"{{{keys}"a":1}}"#), "does not say whose disk"),
         ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "recognised as a Raft event"),
-        ("check", "\n".repeat(17_000_000), "empty"),
+        ("check", "\n".repeat(1_000), "empty"),
+        ("check", "\n".repeat(17_000_000), "The limit of 16,000,000 lines"),
     ] {
         let (code, printed) = result(command, content);
         assert!(
