@@ -142,12 +142,14 @@ impl Class {
         let mut remarks = self.remarks.clone();
         for merged in merge::by_submission(&self.links) {
             let owner = merged.row.folder.unwrap_or_default();
-            for Row { source, state, .. } in merged.set_aside {
-                if let State::Unreadable(why) = state {
+            for Row { source, state, .. } in merged.other_files {
+                remarks.push(if let State::Unreadable(why) = state {
                     // The advice that may follow is for a student whose work is missing.
                     let why = why.split(". ").next().unwrap_or_default();
-                    remarks.push(format!("{source} adds nothing to the row of {owner}: {why}."));
-                }
+                    format!("{source} adds nothing to the row of {owner}: {why}.")
+                } else {
+                    format!("{source} is merged into the row of {owner}.")
+                });
             }
         }
         remarks.extend(repeats::wordings(self.links.iter().map(|link| &link.row)));

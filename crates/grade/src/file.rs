@@ -109,6 +109,7 @@ fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
             line = b"";
         } else if follows_blank && let Some(start) = start_of_picture(line, is_image_part) {
             is_in_picture = true;
+            is_image_part = false;
             line = start;
         }
         follows_blank = is_blank;
@@ -129,7 +130,11 @@ fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
 fn start_of_picture(line: &[u8], is_image_part: bool) -> Option<&[u8]> {
     let start = line.get(..PICTURE_LETTERS)?;
     let head = mime::decode_base64(start);
-    let is_picture = Kind::of(&head) == Kind::Picture || (is_image_part && !head.is_ascii());
+    let is_picture = match Kind::of(&head) {
+        Kind::Picture => true,
+        Kind::Other => is_image_part && !head.is_ascii(),
+        Kind::Zip | Kind::SavedMail => false,
+    };
     (is_picture && mime::is_base64(line)).then_some(start)
 }
 

@@ -1,9 +1,8 @@
 //! Joins the links of one student: within a submission for its row, and across the class for the
 //! counts of answers. Where two links answer one question, the earlier answer counts.
 
-use crate::link_row::{LinkRow, Student};
-
 use crate::folders::{self, Folder};
+use crate::link_row::{LinkRow, Student};
 use crate::marking::unreadable_entry;
 use crate::work::Link;
 use crate::{GradedLesson, Row, State, Verdict};
@@ -13,8 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct MergedRow<'a> {
     pub row: Row,
     pub links: BTreeSet<&'a Link>,
-    /// The files of its student's folder that have no work. They get a remark instead of a row.
-    pub set_aside: Vec<&'a Row>,
+    /// The files of its student's folder that the row does not name. Each gets a remark.
+    pub other_files: Vec<&'a Row>,
     folder: Option<Folder<'a>>,
 }
 
@@ -40,7 +39,7 @@ pub fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
     let mut rows = BTreeMap::new();
     for mut positions in submissions.into_values() {
         let folder = folders[positions[0]];
-        let mut set_aside =
+        let mut other_files =
             if folder.is_some() { take_extras(&mut positions, links) } else { Vec::new() };
         let parts: Vec<&LinkRow> = positions.iter().map(|position| &links[*position]).collect();
         let links_per_row = if is_of_one_student(&parts, folder) { parts.len() } else { 1 };
@@ -48,7 +47,7 @@ pub fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         let names: BTreeSet<_> =
             students.filter(|student| matches!(student, Student::Named(_))).collect();
         for (position, parts) in positions.into_iter().zip(parts.chunks(links_per_row)) {
-            let mut merged = merged_row(parts, folder, std::mem::take(&mut set_aside));
+            let mut merged = merged_row(parts, folder, std::mem::take(&mut other_files));
             if names.len() > 1 && (folder.is_some() || !merged.row.cells.is_empty()) {
                 merged.row.add_note(
                     "several names",
@@ -133,22 +132,22 @@ fn is_of_one_student(parts: &[&LinkRow], folder: Option<Folder>) -> bool {
 fn merged_row<'a>(
     parts: &[&'a LinkRow],
     folder: Option<Folder<'a>>,
-    mut set_aside: Vec<&'a Row>,
+    mut other_files: Vec<&'a Row>,
 ) -> MergedRow<'a> {
     let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
     let mut row = joined(&rows);
     row.folder = folder.map(|folder| folder.owner.to_owned());
-    if let (State::Unreadable(_), Some(owner)) = (&row.state, &row.folder) {
-        if row.name.is_empty() {
+    if let Some(owner) = &row.folder {
+        if row.name.is_empty() && matches!(row.state, State::Unreadable(_)) {
             row.name.clone_from(owner);
         }
-        set_aside.extend(&rows[1..]);
+        other_files.extend(rows.iter().filter(|other| other.source != row.source));
     }
     if parts.iter().all(|part| part.is_quoted && part.has_work()) {
         row.add_note("quoted link", "the mail only quotes this link".to_owned());
     }
     let links = parts.iter().flat_map(|part| &part.link).filter(|link| link.has_work());
-    MergedRow { row, links: links.collect(), set_aside, folder }
+    MergedRow { row, links: links.collect(), other_files, folder }
 }
 
 fn merge_lesson(known: &mut GradedLesson, other: &GradedLesson) {

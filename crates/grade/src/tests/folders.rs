@@ -46,7 +46,9 @@ fn a_students_files_are_one_row_with_the_earlier_answer() {
             "{first}"
         );
         assert_eq!(class.rows()[1].name, "Eli");
-        assert!(matches!(&class.remarks()[..], [only] if only.contains(essay)));
+        assert!(
+            matches!(&class.remarks()[..], [extra, merged] if extra.contains(essay) && merged.contains(second))
+        );
     }
 }
 
