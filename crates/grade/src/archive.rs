@@ -3,6 +3,7 @@
 
 use crate::decode::CONTAINER_BYTES_MAX;
 use crate::file::{self, Extract, Kind};
+use crate::folders::SEPARATORS;
 use crate::row::one_line;
 use crate::{DecodeError, zip_directory};
 use raftbank_input::InputError;
@@ -70,7 +71,7 @@ pub fn unpack_within(path: &str, bytes: &[u8], room: usize) -> Vec<TextFile> {
 /// Whether a path within a folder names a file that an operating system has added. A full
 /// stop is no sign of that: it stands for the first name of a student who has only one name.
 pub fn is_hidden(path: &str) -> bool {
-    let mut names = path.rsplit(['/', '\\']).peekable();
+    let mut names = path.rsplit(SEPARATORS).peekable();
     // macOS keeps a file's attributes in a second file beside it.
     let has_attributes = names.peek().is_some_and(|file| file.starts_with("._"));
     has_attributes || names.any(|name| SYSTEM_NAMES.contains(&name))
@@ -194,7 +195,7 @@ fn open(bytes: &[u8]) -> Result<ZipArchive<Cursor<&[u8]>>, DecodeError> {
 }
 
 fn is_submitted(name: &str) -> bool {
-    !name.ends_with(['/', '\\']) && !is_hidden(name)
+    !name.ends_with(SEPARATORS) && !is_hidden(name)
 }
 
 /// Returns an entry's path. Many programs write it in UTF-8 without saying so.
