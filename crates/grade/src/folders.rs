@@ -110,7 +110,7 @@ fn of_moodle(name: &str) -> Option<(&str, &str)> {
 }
 
 /// Reads them in `kingada_LATE_101_5001_link.txt`. Other files have such names too, so it must be
-/// in Canvas's `submissions.zip`.
+/// in Canvas's `submissions.zip`. With anonymous grading, the name begins like `anon_k3F9x`.
 fn of_canvas<'a>(parent: &str, name: &'a str) -> Option<(&'a str, &'a str)> {
     let download = parent.rsplit(SEPARATORS).nth(1)?;
     let mut words = name.split('_').filter(|word| *word != "LATE");
@@ -121,8 +121,8 @@ fn of_canvas<'a>(parent: &str, name: &'a str) -> Option<(&'a str, &'a str)> {
     let is_file = (is_number(file) && words.next().is_some())
         || file.starts_with("text.html")
         || file.starts_with("link.html");
-    (download.starts_with("submissions") && is_number(account) && is_file)
-        .then_some((owner, account))
+    let is_account = is_number(account) || owner == "anon";
+    (download.starts_with("submissions") && is_account && is_file).then_some((owner, account))
 }
 
 /// Returns each name in a path, after the part of the path before it.

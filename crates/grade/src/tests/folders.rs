@@ -53,6 +53,16 @@ fn a_students_files_are_one_row_with_the_earlier_answer() {
 }
 
 #[test]
+fn anonymous_grading_in_canvas_gives_each_student_one_row() {
+    let class = class_of(&[
+        ("submissions/LATE_anon_k3F9x_70_link.txt", &link("Dev", 0, 20)),
+        ("submissions/LATE_anon_k3F9x_71_essay.txt", "An\nessay"),
+        ("submissions/anon_Qr7tb_text.html", "I\nforgot"),
+    ]);
+    assert_eq!(summaries(&class), ["1 of 1 right", "cannot be read: it has no link"]);
+}
+
+#[test]
 fn a_folder_of_a_group_hides_no_student_without_a_link() {
     let [ada, cy, dev] = ["Ada", "Cy", "Dev"].map(|name| link(name, 0, 1));
     let files =
