@@ -104,29 +104,32 @@ impl Record {
 
     /// Returns the record of work from a link, unless its lesson is unknown or invalid.
     pub(crate) fn of_work(work: LessonWork) -> Option<Self> {
-        let (id, title, has_challenge) = match &work.lesson {
+        match &work.lesson {
             LessonSource::Course(name) => {
                 let entry = library::find(name)?;
-                (
-                    entry.name.to_owned(),
-                    entry.title.to_owned(),
-                    entry.chapter == Chapter::Challenges,
-                )
+                Some(Self {
+                    id: entry.name.to_owned(),
+                    title: entry.title.to_owned(),
+                    has_challenge: entry.chapter == Chapter::Challenges,
+                    work,
+                    outline: None,
+                })
             }
             LessonSource::Text(text) => {
                 let scenario = Scenario::parse(text).ok()?;
                 let has_goal = scenario
                     .statements()
                     .any(|(_, statement)| matches!(statement, Statement::Goal(_)));
-                (
-                    scenario.fingerprint(),
-                    scenario.title().unwrap_or("Untitled lesson").to_owned(),
-                    has_goal,
-                )
+                Some(Self {
+                    id: scenario.fingerprint(),
+                    title: scenario.title().unwrap_or("Untitled lesson").to_owned(),
+                    has_challenge: has_goal,
+                    work,
+                    outline: Some(scenario.outline()),
+                })
             }
-            _ => return None,
-        };
-        Some(Self::new(id, title, has_challenge, work))
+            _ => None,
+        }
     }
 
     pub(crate) fn new(id: String, title: String, has_challenge: bool, work: LessonWork) -> Self {
