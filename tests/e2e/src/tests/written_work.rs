@@ -59,6 +59,22 @@ pub async fn a_visit_without_the_copy_replaces_nothing(page: &Page) {
     page.wait_until("the first is back", async || text.value().await.contains(OWN_WORDS)).await;
 }
 
+/// A busy page draws late, and the visitor may have left by then.
+pub async fn a_script_is_saved_before_its_edit_is_drawn(page: &Page) {
+    const TYPE_AND_READ: &str = "
+        const field = document.querySelector('#tool textarea');
+        for (const letter of '// abc') {
+          field.value += letter;
+          field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+        }
+        return ['draft', 'earlier'].map((key) => raftbankWork.get(`raftbank-change-${key}`) ?? '');";
+    page.go(&format!("{}#change", page.address())).await;
+    page.text_field("The script").appears().await;
+    let stored = page.run(TYPE_AND_READ, vec![]).await;
+    assert!(stored[0].as_str().is_some_and(|draft| draft.ends_with("// abc")), "{stored}");
+    assert_eq!(stored[1], "", "each letter continues the same draft");
+}
+
 pub async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) {
     const AN_ANSWER: &str = "has_challenge";
     page.region("Cluster").appears().await;

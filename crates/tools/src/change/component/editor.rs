@@ -24,6 +24,12 @@ extern "C" {
     fn execute(command: &str, shows_interface: bool, text: &str) -> bool;
 }
 
+/// The field's text before and after one input.
+pub(crate) struct Edit {
+    pub before: Rc<str>,
+    pub after: Rc<str>,
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub script: Rc<str>,
@@ -35,7 +41,7 @@ pub(crate) struct Props {
     /// The title of the suggested change, if the script is one of those.
     pub title: Option<&'static str>,
     pub is_unsaved: bool,
-    pub on_edit: Callback<String>,
+    pub on_edit: Callback<Edit>,
     /// Opens the visitor's script that this one has replaced, if there is one.
     pub bring_back: Option<Callback<()>>,
 }
@@ -48,14 +54,19 @@ pub(crate) fn Editor(props: &Props) -> Html {
         props.script.len() > MAX_SCRIPT_BYTES || props.script.split('\n').count() > MAX_LINES;
     let differences = if is_plain { Vec::new() } else { differences(&props.script) };
 
+    // The props lag behind the field while the page is busy.
+    let last_text = use_mut_ref(|| props.script.clone());
+
     // Setting the text ends the browser's undo history, so typing must not do it.
     use_effect_with(props.opening, {
         let pane = pane.clone();
         let field = field.clone();
         let script = props.script.clone();
+        let last_text = last_text.clone();
         let first_changed = differences.first().map_or(1, |difference| difference.line);
         move |_| {
             field.cast::<HtmlTextAreaElement>().inspect(|field| field.set_value(&script));
+            last_text.replace(script);
             scroll_to(&pane, first_changed);
         }
     });
@@ -74,7 +85,10 @@ pub(crate) fn Editor(props: &Props) -> Html {
             }
         }
     });
-    let on_input = props.on_edit.reform(|event: InputEvent| value_of(&event));
+    let on_input = props.on_edit.reform(move |event: InputEvent| {
+        let after: Rc<str> = value_of(&event).into();
+        Edit { before: last_text.replace(after.clone()), after }
+    });
 
     // Tab indents only while the visitor edits. Somebody who tabs through the page passes the
     // field, and Escape lets everybody else out.

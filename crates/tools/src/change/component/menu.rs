@@ -36,8 +36,8 @@ pub(super) fn view(page: &ChangePage, link: &Link) -> Html {
 
 /// Returns a list item for each of the visitor's scripts, except the one in the editor.
 fn own_scripts(page: &ChangePage, link: &Link) -> Html {
-    let last = page.drafts.last();
-    let mut scripts = page.drafts.all();
+    let last = page.drafts.borrow().last();
+    let mut scripts = page.drafts.borrow().all();
     scripts.retain(|script| *script != page.experiment.script);
     let row = |script: Rc<str>| {
         let is_last = last.as_ref() == Some(&script);

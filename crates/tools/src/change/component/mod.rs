@@ -12,13 +12,14 @@ mod result;
 
 use super::drafts::Drafts;
 use super::{Experiment, Phase, Prediction};
-use editor::Editor;
+use editor::{Edit, Editor};
 use gloo_timers::callback::Timeout;
 use raftbank_change::FIGURE_2;
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::browser::{self, BrowserStore};
 use raftbank_ui::platform::worker::Worker;
 use raftbank_ui::widgets::press::on;
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -44,9 +45,12 @@ pub(crate) struct Props {
     pub send: Callback<ToolRequest>,
 }
 
+/// The drafts, which the editor's listener writes too.
+type SharedDrafts = Rc<RefCell<Drafts<BrowserStore>>>;
+
 pub(crate) struct ChangePage {
     experiment: Experiment,
-    drafts: Drafts<BrowserStore>,
+    drafts: SharedDrafts,
     /// The visitor's script that was in the editor until the present one was opened. Undo brings it
     /// back, until the visitor types.
     replaced: Option<Rc<str>>,
@@ -76,7 +80,7 @@ pub(crate) struct ChangePage {
 /// An input to the page. `Open` first asks for a prediction unless the script `is_own`.
 pub(crate) enum Message {
     Open { script: Rc<str>, is_own: bool },
-    Edit(String),
+    Edit(Rc<str>),
     Delete(Rc<str>),
     Restore,
     Predict(Option<Prediction>),
@@ -98,7 +102,7 @@ impl Component for ChangePage {
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
-        let mut page = Self::new(&context.props().fragment, Drafts::default());
+        let mut page = Self::new(&context.props().fragment, SharedDrafts::default());
         page.follow_phase(context);
         page
     }
@@ -112,7 +116,7 @@ impl Component for ChangePage {
             // The new worker must not share a number with an old one.
             let (searches, openings) = (self.searches, self.openings + 1);
             let replaced = self.own_script();
-            let drafts = std::mem::take(&mut self.drafts);
+            let drafts = self.drafts.clone();
             *self = Self { searches, openings, replaced, ..Self::new(fragment, drafts) };
             self.follow_phase(context);
         }
@@ -133,13 +137,14 @@ impl Component for ChangePage {
             }
             Message::Edit(script) => self.edit(&script, context),
             Message::Delete(script) => {
-                self.drafts.delete(&script);
-                self.deleted = Some(script).filter(|script| !self.drafts.has(script));
-                self.replaced.take_if(|script| !self.drafts.has(script));
+                let mut drafts = self.drafts.borrow_mut();
+                drafts.delete(&script);
+                self.deleted = Some(script).filter(|script| !drafts.has(script));
+                self.replaced.take_if(|script| !drafts.has(script));
                 self.next_focus = Some(menu::LIST);
             }
             Message::Restore => {
-                self.deleted.take().inspect(|script| self.drafts.keep(script, None));
+                self.deleted.take().inspect(|script| self.drafts.borrow_mut().keep(script, None));
                 self.next_focus = Some(menu::LIST);
             }
             Message::Predict(prediction) => {
@@ -221,6 +226,12 @@ impl Component for ChangePage {
                 bring_back.emit(());
             }
         });
+        // An edit is saved at once, because a waiting message is dropped when the visitor leaves.
+        let drafts = self.drafts.clone();
+        let on_edit = link.callback(move |Edit { before, after }| {
+            drafts.borrow_mut().edit(&before, &after);
+            Message::Edit(after)
+        });
         html! {
             <main class="app change" onkeydown={on_key}>
                 <div class="change-panes">
@@ -232,8 +243,8 @@ impl Component for ChangePage {
                             <button class="button" disabled={*experiment.script == *FIGURE_2} onclick={menu::open(link, FIGURE_2.into(), true)}>{ "Reset" }</button>
                         </header>
                         <Editor script={experiment.script.clone()} opening={self.openings} faulty_line={experiment.faulty_line()} reveal={self.reveal}
-                            title={experiment.suggestion().map(|suggestion| suggestion.title)} is_unsaved={self.drafts.is_unsaved(&experiment.script)}
-                            on_edit={link.callback(Message::Edit)} {bring_back} />
+                            title={experiment.suggestion().map(|suggestion| suggestion.title)} is_unsaved={self.drafts.borrow().is_unsaved(&experiment.script)}
+                            {on_edit} {bring_back} />
                     </section>
                     <section class="findings" aria-label="Result">
                         if self.shows_link || context.props().is_sharing {
@@ -252,8 +263,8 @@ impl Component for ChangePage {
 
 impl ChangePage {
     /// Opens what an address names, without starting a search.
-    fn new(fragment: &str, drafts: Drafts<BrowserStore>) -> Self {
-        let experiment = Experiment::open(fragment, &drafts);
+    fn new(fragment: &str, drafts: SharedDrafts) -> Self {
+        let experiment = Experiment::open(fragment, &drafts.borrow());
         Self {
             fragment: experiment.fragment().into(),
             experiment,
@@ -276,11 +287,10 @@ impl ChangePage {
 
     /// Returns the script in the editor, if it is one of the visitor's.
     fn own_script(&self) -> Option<Rc<str>> {
-        self.drafts.all().into_iter().find(|script| *script == self.experiment.script)
+        self.drafts.borrow().all().into_iter().find(|script| *script == self.experiment.script)
     }
 
     fn edit(&mut self, script: &str, context: &Context<Self>) {
-        self.drafts.edit(&self.experiment.script, script);
         self.experiment.edit(script);
         self.replaced = None;
         let link = context.link().clone();
