@@ -3,8 +3,8 @@
 //! An election gives two guarantees, both because any two majorities share a server:
 //! - **A term has at most one leader.** The winner needs a majority, and a server votes once per
 //!   term.
-//! - **The leader has every committed entry.** A majority holds each of them, and a server refuses
-//!   a candidate whose log is less up to date than its own.
+//! - **A leader has every entry that was committed in an earlier term.** A majority holds each of
+//!   them, and a server refuses a candidate whose log is less up to date than its own.
 //!
 //! On an election timeout, a server first becomes a pre-candidate and asks whether it would win. A
 //! pre-vote binds nobody and starts no new term. So a server that is partitioned, or whose log is
