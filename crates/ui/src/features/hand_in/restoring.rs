@@ -30,7 +30,7 @@ impl LinkedWork {
     pub(crate) fn needs_consent(&self, here: &Workbook, name_here: &str) -> bool {
         let has_other_name = !name_here.trim().is_empty()
             && HandIn::comparable_name(name_here) != HandIn::comparable_name(&self.name);
-        !here.records().is_empty() && (has_other_name || self.merged_with(here) != self.workbook)
+        !here.records().is_empty() && (has_other_name || *here != self.workbook)
     }
 
     /// Says what is in the browser and in the link, and what a merge would replace.

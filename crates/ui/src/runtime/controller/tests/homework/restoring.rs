@@ -56,6 +56,22 @@ fn other_work_is_described_before_it_is_merged_whatever_its_name() {
 }
 
 #[test]
+fn other_work_is_described_even_if_the_links_answers_are_all_earlier() {
+    for (option, effect) in [(1, "replaces 1 answer from this browser"), (0, "replaces no answer")]
+    {
+        let mut cleo = device(100);
+        cleo.finish(TERMS, 0);
+        cleo.finish("paid_twice", 0);
+        let shared = Browser { unix_seconds: 200, ..Browser::default() };
+        shared.open(Display::Page).finish(TERMS, option);
+
+        let forecast = forecast(shared.open(Display::Page).edit(link(&mut cleo, "Cleo")));
+        assert!(forecast.contains(effect), "{forecast}");
+        assert_eq!(stored_answers(&shared), [option]);
+    }
+}
+
+#[test]
 fn only_the_link_is_used_once_the_deletion_of_the_other_work_is_confirmed() {
     let (shared, restore) = shared_computer();
     let mut tab = shared.open(Display::Page);
