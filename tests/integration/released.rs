@@ -45,7 +45,7 @@ const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
 
 /// The releases from 0.4.0 on, in the order of their engine revisions. Each has the files of a whole
 /// browser profile.
-const PROFILE_RELEASES: [&str; 3] = ["46b5c647", "3065275c", "3a1f8f4d"];
+const PROFILE_RELEASES: [&str; 4] = ["46b5c647", "3065275c", "3a1f8f4d", "21ce56d3"];
 
 fn read(path: &str) -> String {
     let path = format!("{}/tests/released/{path}", env!("CARGO_MANIFEST_DIR"));
@@ -127,6 +127,11 @@ fn runs_from_revision_4_on_replay_to_their_seals() {
         ("3a1f8f4d", 6, "payments", Some([90, 85, 125])),
         ("3a1f8f4d", 6, "faults", Some([84, 111, 105])),
         ("3a1f8f4d", 6, "members", Some([118, 80, 102])),
+        ("21ce56d3", 7, "payments", Some([90, 85, 125])),
+        ("21ce56d3", 7, "faults", Some([77, 125, 98])),
+        ("21ce56d3", 7, "members", Some([137, 66, 97])),
+        // The release took the title of the opening payments for a header, and so reversed them.
+        ("21ce56d3", 7, "opening_title", Some([109, 91, 100])),
     ] {
         let replay = replay_sealed(&format!("{release}/{name}.link"), Revision(revision));
         let violated = violated(&replay);
@@ -135,6 +140,33 @@ fn runs_from_revision_4_on_replay_to_their_seals() {
             let expected = json!({ "Alice": alice, "Bob": bob, "Carol": carol });
             assert_eq!(balances(replay.simulation()), expected, "{release} {name}");
         }
+    }
+}
+
+#[test]
+fn the_run_of_a_file_of_payments_replays_to_its_seal() {
+    let replay = replay_sealed("21ce56d3/payments_file.link", Revision(7));
+    let expected = &expected("21ce56d3")["runs"]["payments_file"];
+    assert_eq!(balances(replay.simulation()), expected["balances"]);
+}
+
+/// The tests of the earlier files therefore cover the later ones.
+#[test]
+fn release_0_7_repeats_some_files_of_release_0_6() {
+    for file in [
+        "change_earlier_2.rhai",
+        "check/check.expected.json",
+        "check/leader_crash.log",
+        "deep.expected.json",
+        "indexedDB.own_log.json",
+        "lab.expected.json",
+        "lab.link",
+        "lecture.link",
+        "lesson_step.link",
+        "race.expected.json",
+        "race.link",
+    ] {
+        assert_eq!(read(&format!("21ce56d3/{file}")), read(&format!("3a1f8f4d/{file}")), "{file}");
     }
 }
 
@@ -149,34 +181,55 @@ fn a_run_of_revision_4_keeps_its_violation() {
 fn a_run_and_a_lesson_are_the_same_in_a_file_and_in_a_link() {
     let linked = Run::from_json(&unpack(&read("3a1f8f4d/faults.link"))).unwrap();
     assert_eq!(Run::from_json(&read("3a1f8f4d/faults.run.json")), Ok(linked));
-    assert_eq!(unpack(&read("3a1f8f4d/lesson_text.link")), read("3a1f8f4d/lesson.txt"));
+    for release in ["3a1f8f4d", "21ce56d3"] {
+        let file = |name| read(&format!("{release}/{name}"));
+        assert_eq!(unpack(&file("lesson_text.link")), file("lesson.txt"), "{release}");
+    }
+}
+
+/// This file was saved four steps after the link of the same run.
+#[test]
+fn a_shared_file_of_revision_7_replays_to_its_seal() {
+    let replay = open(&read("21ce56d3/faults.run.json")).unwrap();
+    assert_eq!(replay.verdict(), Verdict::Holds);
+    assert_eq!(balances(replay.simulation()), expected("21ce56d3")["runs"]["faults"]["balances"]);
 }
 
 #[test]
 fn an_export_without_a_seal_ends_with_its_balances() {
-    let replay = open(&read("3a1f8f4d/faults.export.json")).unwrap();
-    assert_eq!(replay.verdict(), Verdict::CannotTell);
-    assert_eq!(balances(replay.simulation()), json!({ "Alice": 84, "Bob": 111, "Carol": 105 }));
+    for (release, [alice, bob, carol]) in
+        [("3a1f8f4d", [84, 111, 105]), ("21ce56d3", [77, 125, 98])]
+    {
+        let replay = open(&read(&format!("{release}/faults.export.json"))).unwrap();
+        assert_eq!(replay.verdict(), Verdict::CannotTell, "{release}");
+        let expected = json!({ "Alice": alice, "Bob": bob, "Carol": carol });
+        assert_eq!(balances(replay.simulation()), expected, "{release}");
+    }
 }
 
 /// A grade shows neither, but the times decide which of two answers counts, and the revisions on
 /// which engine the work is graded.
 #[test]
 fn homework_keeps_its_times_and_its_revisions() {
-    let text = unpack(read("3a1f8f4d/homework.link").trim_start_matches("#homework="));
-    let homework = Homework::from_json(&text).unwrap();
-    let [_, _, _, _, course_challenge, own_challenge, own_lesson] = homework.lessons() else {
-        panic!("it has seven lessons: {text}");
-    };
+    for (release, revision, answered_at) in
+        [("3a1f8f4d", Revision(6), 1_798_858_097), ("21ce56d3", Revision(7), 1_798_979_121)]
+    {
+        let link = read(&format!("{release}/homework.link"));
+        let text = unpack(link.trim_start_matches("#homework="));
+        let homework = Homework::from_json(&text).unwrap();
+        let [_, _, _, _, course_challenge, own_challenge, own_lesson] = homework.lessons() else {
+            panic!("it has seven lessons: {text}");
+        };
 
-    assert_eq!(own_lesson.revision(), Revision(6));
-    for challenge in [course_challenge, own_challenge] {
-        let revisions: Vec<_> = challenge.solution.as_ref().unwrap().revisions().collect();
-        assert_eq!(revisions, [Revision(6)]);
+        assert_eq!(own_lesson.revision(), revision);
+        for challenge in [course_challenge, own_challenge] {
+            let revisions: Vec<_> = challenge.solution.as_ref().unwrap().revisions().collect();
+            assert_eq!(revisions, [revision]);
+        }
+        let answers = own_lesson.first_answers().into_iter();
+        let times: Vec<_> = answers.map(|answer| Some(answer?.unix_seconds)).collect();
+        assert_eq!(times, [Some(answered_at), None]);
     }
-    let answers = own_lesson.first_answers().into_iter();
-    let times: Vec<_> = answers.map(|answer| Some(answer?.unix_seconds)).collect();
-    assert_eq!(times, [Some(1_798_858_097), None]);
 }
 
 /// Up to engine revision 2, the parser's message is part of a server's stop event, and so of the

@@ -8,10 +8,11 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Each release, with the script that its `change.link` opens.
-const LINKED_SCRIPTS: [(&str, &str); 3] = [
+const LINKED_SCRIPTS: [(&str, &str); 4] = [
     ("46b5c647", "change.rhai"),
     ("3065275c", "change_earlier_1.rhai"),
     ("3a1f8f4d", "change_earlier_1.rhai"),
+    ("21ce56d3", "change_earlier_1.rhai"),
 ];
 
 /// Searches a script or a link in which a failure must be found, and returns the JSON report.
@@ -79,7 +80,7 @@ fn the_stored_draft_violates_leader_completeness() {
 
 #[test]
 fn the_stored_earlier_edits_open_exactly_their_scripts() {
-    for release in ["3065275c", "3a1f8f4d"] {
+    for release in ["3065275c", "3a1f8f4d", "21ce56d3"] {
         let storage = read_json(&format!("{release}/localStorage.json"));
         let codes = storage["raftbank-change-earlier"].as_str().unwrap().lines();
         let scripts: Vec<_> = codes.map(|code| script_of_link(code).unwrap()).collect();

@@ -66,7 +66,7 @@ fn assert_extends(actual: &Value, released: &Value, path: &str) {
 }
 
 #[track_caller]
-fn assert_extends_file(output: &str, file: &str) {
+pub(super) fn assert_extends_file(output: &str, file: &str) {
     let released = serde_json::from_str(&read(file)).unwrap();
     assert_extends(&serde_json::from_str(output).unwrap(), &released, file);
 }
@@ -121,7 +121,7 @@ fn every_command_and_flag_still_exists() {
 /// From 0.4.0 on, `cli.txt` has no command lines, so each command is read from its usage line.
 #[test]
 fn every_command_and_flag_from_release_0_4_on_still_exists() {
-    for (release, commands) in PROFILE_RELEASES.into_iter().zip([12, 13, 13]) {
+    for (release, commands) in PROFILE_RELEASES.into_iter().zip([12, 13, 13, 13]) {
         let helps = read(&format!("{release}/cli.txt"));
         let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
         assert_eq!(sections.len(), commands, "{release}");
@@ -180,7 +180,7 @@ fn the_receipt_and_the_evidence_hold() {
     let report: Value = serde_json::from_str(&audit_evidence("b2d0f07")).unwrap();
     assert_eq!((&report["ok"], &report["verdict"]), (&true.into(), &"holds".into()));
     assert_eq!(report["files"].as_array().unwrap().len(), 9);
-    for release in ["610e3e1", "3a1f8f4d"] {
+    for release in ["610e3e1", "3a1f8f4d", "21ce56d3"] {
         assert_extends_file(&audit_evidence(release), &format!("{release}/audit.expected.json"));
     }
     for release in RELEASES {
@@ -197,7 +197,7 @@ fn a_servers_saved_state_agrees_with_the_receipt() {
 
 #[test]
 fn the_solution_still_solves_its_challenge() {
-    for release in ["b2d0f07", "610e3e1", "3a1f8f4d"] {
+    for release in ["b2d0f07", "610e3e1", "3a1f8f4d", "21ce56d3"] {
         let output = run(release, &["run", &read(&format!("{release}/solution.link"))]);
         assert!(output.contains("\nsolved at "), "{release}: {output}");
     }
@@ -247,24 +247,60 @@ fn handed_in_work_gets_the_same_grade() {
 }
 
 #[test]
-fn homework_solutions_and_a_class_of_release_0_6_get_the_same_grades() {
-    let homework = read("3a1f8f4d/homework.link");
-    for (source, csv, row_count) in [
-        (homework.trim(), "grade.expected.csv", 1),
-        ("solutions.txt", "solutions.expected.csv", 18),
-        ("class.zip", "class.expected.csv", 3),
-    ] {
-        assert_same_csv("3a1f8f4d", source, csv, row_count);
+fn homework_solutions_and_classes_get_the_same_grades() {
+    for (release, students) in [("3a1f8f4d", 3), ("21ce56d3", 5)] {
+        let homework = read(&format!("{release}/homework.link"));
+        assert_same_csv(release, homework.trim(), "grade.expected.csv", 1);
+        assert_same_csv(release, "solutions.txt", "solutions.expected.csv", 18);
+        assert_same_csv(release, "class.zip", "class.expected.csv", students);
     }
+    assert_same_csv("21ce56d3", "twice.mbox", "twice.expected.csv", 3);
 }
 
 /// The lesson's own expectations decide the exit code.
 #[test]
 fn lessons_in_the_syntax_of_a_release_play() {
-    for (release, file) in
-        [("3065275c", "lesson.txt"), ("3a1f8f4d", "lesson.txt"), ("3a1f8f4d", "challenge.txt")]
-    {
+    for (release, file) in [
+        ("3065275c", "lesson.txt"),
+        ("3a1f8f4d", "lesson.txt"),
+        ("3a1f8f4d", "challenge.txt"),
+        ("21ce56d3", "lesson.txt"),
+        ("21ce56d3", "challenge.txt"),
+        ("21ce56d3", "check/leader_crash.txt"),
+    ] {
         run(release, &["run", file]);
+    }
+}
+
+/// Plays a file of release 0.7.0, and compares the mined blocks and the final balances with those
+/// in the transcript of that release. Its other sentences may be reworded.
+#[track_caller]
+fn assert_same_payments(arguments: &[&str], transcript: &str, balances: &str) {
+    let blocks = |transcript: &str| -> Vec<String> {
+        let contents =
+            transcript.lines().filter_map(|line| line.split_once('[')?.1.split_once(']'));
+        contents.map(|(payments, _)| payments.to_owned()).collect()
+    };
+    let output = run("21ce56d3", arguments);
+    let released = read(&format!("21ce56d3/{transcript}"));
+    assert_eq!(blocks(&output), blocks(&released));
+    assert!(released.contains(balances) && output.contains(balances), "{output}");
+}
+
+#[test]
+fn a_file_of_payments_gives_the_same_balances() {
+    let balances = "Alice 92, Bob 105, Carol 133, Dave 70";
+    assert_same_payments(&["run", "payments.csv"], "payments.expected.txt", balances);
+}
+
+#[test]
+fn a_scenario_writes_the_same_state_files() {
+    let state = tempfile::tempdir().unwrap();
+    let arguments = ["run", "behind.txt", "--state", state.path().to_str().unwrap()];
+    assert_same_payments(&arguments, "behind.expected.txt", "Alice 90, Bob 106, Carol 104");
+    for file in ["S1-state.json", "S2-state.json", "S3-state.json"] {
+        let written = fs::read_to_string(state.path().join(file)).unwrap();
+        assert_extends_file(&written, &format!("21ce56d3/state/{file}"));
     }
 }
 
@@ -284,9 +320,12 @@ fn lab_exercises_get_the_same_answers() {
 
 #[test]
 fn compare_links_give_the_same_results() {
-    for (release, name) in
-        [("610e3e1", "compare"), ("610e3e1", "compare_example"), ("3a1f8f4d", "compare")]
-    {
+    for (release, name) in [
+        ("610e3e1", "compare"),
+        ("610e3e1", "compare_example"),
+        ("3a1f8f4d", "compare"),
+        ("21ce56d3", "compare"),
+    ] {
         let output = run(release, &["compare", "--json", &read(&format!("{release}/{name}.link"))]);
         assert_extends_file(&output, &format!("{release}/{name}.expected.json"));
     }

@@ -2,12 +2,14 @@
 //! with all their money. Their storage is in `tests/released`, and is loaded into a native
 //! simulation.
 
+use super::command_line::assert_extends_file;
 use super::{PROFILE_RELEASES, RELEASES, balances, expected, read, read_json};
 use raftbank::bank::Outcome;
-use raftbank::base::{Index, Rule, Span, Time};
+use raftbank::base::{Index, Rule, ServerId, Span, Time};
 use raftbank::disk::{Disk, MemoryDisk, record};
 use raftbank::input::Kind;
 use raftbank::sim::{Cluster, Disks, Simulation};
+use raftbank_engine::saved_state;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,21 +21,22 @@ fn saved_keys(release: &str) -> Keys {
     serde_json::from_str(&read(&format!("{release}/localStorage.json"))).unwrap()
 }
 
-/// Starts every server of a saved bank, and gives them time to elect a leader.
-fn start(keys: Keys) -> Simulation {
+/// Starts a saved bank, and gives it time to elect a leader. Only the `damaged` servers stay down.
+fn start(keys: Keys, damaged: &[Value]) -> Simulation {
     let storage = MemoryDisk::from_image(keys.into_iter().collect());
     let cluster = storage.read("raftbank/cluster").unwrap().unwrap();
     let Cluster { config, seed, .. } = record::read(&cluster).unwrap();
     let mut simulation = Simulation::new(config, seed, Disks::load(&storage).unwrap()).unwrap();
     simulation.run_until(Time::ZERO + Span::secs(3));
-    assert!(simulation.world().nodes().all(|(_, node)| node.server().is_some()));
+    let down = simulation.world().nodes().filter(|(_, node)| node.server().is_none());
+    assert_eq!(Vec::from_iter(down.map(|(id, _)| json!(id.to_string()))), damaged);
     simulation
 }
 
 #[test]
 fn saved_banks_start_with_all_their_money() {
     for release in RELEASES {
-        let simulation = start(saved_keys(release));
+        let simulation = start(saved_keys(release), &[]);
         assert_eq!(balances(&simulation), expected(release)["balances"], "{release}");
     }
 }
@@ -43,7 +46,7 @@ fn a_previous_bank_starts_with_all_its_money() {
     let previous = saved_keys("610e3e1").into_iter().filter_map(|(key, value)| {
         Some((format!("raftbank/{}", key.strip_prefix("raftbank/previous/")?).into(), value))
     });
-    let simulation = start(previous.collect());
+    let simulation = start(previous.collect(), &[]);
     assert_eq!(balances(&simulation), expected("610e3e1")["previous"]["balances"]);
 }
 
@@ -58,11 +61,13 @@ fn expected_bank(release: &str, name: &Value) -> Value {
 fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
     let bank = expected_bank(release, name);
     let snapshots = keys.keys().filter(|key| key.ends_with("/snapshot")).count();
-    let simulation = start(keys);
+    let damaged = bank["down"].as_array().cloned().unwrap_or_default();
+    let simulation = start(keys, &damaged);
     let world = simulation.world();
     assert_eq!(bank["seed"], world.seed(), "{release} {name}");
     assert_eq!(bank["servers"], world.nodes().count(), "{release} {name}");
-    assert!(world.config().rules.is_on(Rule::Signatures), "{release} {name}");
+    let is_signed = bank["signed"] != false;
+    assert_eq!(world.config().rules.is_on(Rule::Signatures), is_signed, "{release} {name}");
     assert_eq!(balances(&simulation), bank["balances"], "{release} {name}");
     assert_eq!(simulation.checkers().violations().count(), 0, "{release} {name}");
 
@@ -75,7 +80,7 @@ fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
     let commit = bank["commit"].as_u64().unwrap();
     let mut whole_chains = 0;
     for (id, node) in world.nodes() {
-        let server = node.server().unwrap();
+        let Some(server) = node.server() else { continue };
         let block = |height: u64| server.block_at(Index(height)).unwrap();
         assert_eq!(json!(block(commit).hash()), bank["tip_hash"], "{release} {name} {id}");
 
@@ -88,7 +93,7 @@ fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
         let payments = receipts.filter(|(_, outcome)| *outcome == Outcome::Applied).count();
         assert_eq!(bank["payments"], payments, "{release} {name} {id}");
     }
-    assert_eq!(whole_chains + snapshots, world.nodes().count(), "{release} {name}");
+    assert_eq!(bank["servers"], whole_chains + snapshots + damaged.len(), "{release} {name}");
 }
 
 /// Returns the records of a store of the database `raftbank-banks`: JSON text under each bank's id.
@@ -108,7 +113,7 @@ fn every_bank_of_a_profile_starts_with_its_chain() {
         // If the archive has a copy of the open bank, that is out of date.
         let mut entries = archive(release, "entries");
         entries.retain(|id, _| open_entry["id"] != *id);
-        assert_eq!(entries.len(), 2);
+        assert_eq!(entries.len() + 1, expected(release)["banks"].as_array().unwrap().len());
         let archived_keys = archive(release, "keys");
         for (id, entry) in entries {
             let entry: Value = serde_json::from_str(&entry).unwrap();
@@ -120,11 +125,23 @@ fn every_bank_of_a_profile_starts_with_its_chain() {
 
 #[test]
 fn a_downloaded_bank_is_recognized_and_starts_with_its_chain() {
-    for release in PROFILE_RELEASES {
-        let text = read(&format!("{release}/downloaded.bank.json"));
+    let downloads = PROFILE_RELEASES.into_iter().map(|release| (release, "downloaded"));
+    for (release, name) in downloads.chain([("21ce56d3", "forged")]) {
+        let text = read(&format!("{release}/{name}.bank.json"));
         assert!(matches!(Kind::of(&text), Kind::Bank));
         let mut file: Value = serde_json::from_str(&text).unwrap();
         let keys = serde_json::from_value(file["keys"].take()).unwrap();
         assert_starts_as_expected(release, &file["name"], keys);
     }
+}
+
+#[test]
+fn a_servers_saved_state_keeps_its_fields() {
+    let simulation = start(saved_keys("21ce56d3"), &[]);
+    let server = ServerId::new(1).unwrap();
+    let is_of_server = |(key, _): &(Arc<str>, _)| key.starts_with("raftbank/S1/");
+    let disk = saved_keys("21ce56d3").into_iter().filter(is_of_server);
+    let disk = disk.map(|(key, value)| (key.to_string(), value.to_string())).collect();
+    let file = saved_state::file(simulation.world(), server, disk);
+    assert_extends_file(&file, "21ce56d3/server_S1_state.json");
 }

@@ -6,8 +6,8 @@ use crate::child::run;
 use crate::error::{Result, TaskError};
 use crate::tools::{self, Need};
 
-/// The commit of the last release, 0.6.0.
-pub const BASELINE: &str = "3a1f8f4dfeb38f389ae9b1dcfc4d86d0992750d5";
+/// The commit of the last release, 0.7.0.
+pub const BASELINE: &str = "21ce56d3822104dcd1798b031a5d42c3863d0703";
 
 /// The library crates of that release. `raftbank-ui` and `raftbank-tools` are the page's own code.
 pub const CRATES: [&str; 17] = [
@@ -42,7 +42,7 @@ pub fn check(build_env: &mut BuildEnv, only: &[String]) -> Result<()> {
         command.args(["semver-checks", "--package", name]);
         // The features add no documented item, and `page` would build the whole page.
         command.args(["--baseline-rev", BASELINE, "--default-features"]);
-        // Otherwise a step from 0.6 to 0.7 would allow every break.
+        // Otherwise a step from 0.7 to 0.8 would allow every break.
         command.args(["--release-type", "minor"]);
         // The tool has a target folder for each crate and version, and would compile the same
         // dependencies in each.

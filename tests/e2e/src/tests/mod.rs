@@ -280,7 +280,7 @@ pub const TESTS: &[Test] = tests![
     released::files_open_despite_encoding_and_line_wrapping,
     released::a_released_journal_restores_both_banks,
     released::a_released_journal_restores_a_named_bank,
-    released::a_released_profile_keeps_its_three_banks,
+    released::a_released_profile_keeps_its_banks,
     released::a_released_bank_file_adds_a_bank,
     released::a_released_hand_in_link_is_marked,
     released::a_released_change_link_opens_its_script,

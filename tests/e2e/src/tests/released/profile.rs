@@ -11,30 +11,36 @@ use serde_json::{Value, json};
 struct Profile {
     release: &'static str,
     /// The banks, in the order of *Your banks*. The first is open.
-    names: [&'static str; 3],
+    names: &'static [&'static str],
     /// The bank in `downloaded.bank.json`.
     downloaded: &'static str,
     /// The script that `change.link` opens, unless an earlier release has the same link and draft.
     linked_script: Option<&'static str>,
 }
 
-const PROFILES: [Profile; 3] = [
+const PROFILES: [Profile; 4] = [
     Profile {
         release: "46b5c647",
-        names: ["Holiday", "Café “Zürich”", "Rent"],
+        names: &["Holiday", "Café “Zürich”", "Rent"],
         downloaded: "Café “Zürich”",
         linked_script: Some("change.rhai"),
     },
     Profile {
         release: "3065275c",
-        names: ["Attacked", "Paper “Zürich”", "Rent"],
+        names: &["Attacked", "Paper “Zürich”", "Rent"],
         downloaded: "Paper “Zürich”",
         linked_script: Some("change_earlier_1.rhai"),
     },
     Profile {
         release: "3a1f8f4d",
-        names: ["Attacked", "Paper “Zürich”", "Rent"],
+        names: &["Attacked", "Paper “Zürich”", "Rent"],
         downloaded: "Paper “Zürich”",
+        linked_script: None,
+    },
+    Profile {
+        release: "21ce56d3",
+        names: &["Attacked", "Forged (before tampering)", "Forged", "From a file “Zürich”", "Rent"],
+        downloaded: "From a file “Zürich”",
         linked_script: None,
     },
 ];
@@ -90,16 +96,25 @@ fn expected_bank(release: &str, name: &str) -> Value {
     banks.find(|bank| bank["name"] == name).expect("it has this bank").clone()
 }
 
-/// Waits until the page runs this bank of a release, with its balances on every server.
+/// Waits until the page runs this bank of a release, with its balances on every server that has a
+/// sound disk.
 async fn wait_for_bank(page: &Page, release: &str, name: &str) {
     let bank = expected_bank(release, name);
+    let damaged = bank["down"].as_array().cloned().unwrap_or_default();
+    let is_as_released = |server: &Value| {
+        if damaged.contains(&server["id"]) {
+            server["up"] == false
+        } else {
+            server["balances"] == bank["balances"]
+        }
+    };
     page.set_real_time_speed().await;
     page.wait_until(&format!("every server has the balances of {name}"), async || {
         let state = page.state().await;
         let servers = state["servers"].as_array().expect("it lists servers");
         state["seed"] == bank["seed"]
             && bank["servers"] == servers.len()
-            && servers.iter().all(|server| server["balances"] == bank["balances"])
+            && servers.iter().all(is_as_released)
     })
     .await;
     expect_status(page, "Saved").await;
@@ -138,13 +153,13 @@ pub async fn a_released_journal_restores_a_named_bank(page: &Page) {
 
 /// The IndexedDB of 0.4.0 also has an older copy of the open bank, which must be neither listed nor
 /// opened.
-pub async fn a_released_profile_keeps_its_three_banks(page: &Page) {
+pub async fn a_released_profile_keeps_its_banks(page: &Page) {
     for Profile { release, names, .. } in PROFILES {
         let commit = expected_bank(release, names[0])["commit"].take();
         open_profile(page, release).await;
         page.sidebar().shows(&format!("The chain was recovered up to block {commit}.")).await;
         wait_for_bank(page, release, names[0]).await;
-        wait_for_list(page, release, &names).await;
+        wait_for_list(page, release, names).await;
         assert_eq!(listed(page, "name").await, json!(names));
         let list = open_list(page).await;
         for name in names {
@@ -153,7 +168,7 @@ pub async fn a_released_profile_keeps_its_three_banks(page: &Page) {
 
         // The open bank comes last, so that it is opened from the copy that leaving it has stored.
         let ids = listed(page, "id").await;
-        for (position, name) in names.into_iter().enumerate().rev() {
+        for (position, name) in names.iter().enumerate().rev() {
             page.run("return raftbank.openBank(arguments[0])", vec![ids[position].clone()]).await;
             wait_for_bank(page, release, name).await;
         }
@@ -169,11 +184,11 @@ pub async fn a_released_bank_file_adds_a_bank(page: &Page) {
         let banks = page.run("return raftbank.banks()", vec![]).await;
         let banks = banks.as_array().expect("it is a list");
         let added = banks.iter().find(|bank| bank["open"] == true).expect("a bank is open");
-        assert_eq!(banks.len(), 4);
+        assert_eq!(banks.len(), names.len() + 1);
         assert_eq!(added["name"], format!("{downloaded} (2)"));
         assert_eq!(added["payments"], expected_bank(release, downloaded)["payments"]);
         for name in names {
-            let kept = banks.iter().find(|bank| bank["name"] == name).expect("the bank is kept");
+            let kept = banks.iter().find(|bank| bank["name"] == *name).expect("the bank is kept");
             let expected = expected_bank(release, name);
             assert_eq!(kept["balances"], expected["balances"], "{release} {name}");
             assert_eq!(kept["payments"], expected["payments"], "{release} {name}");
@@ -373,22 +388,34 @@ pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
 }
 
 pub async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(page: &Page) {
-    open_tab(page, "3a1f8f4d").await;
-    page.sidebar().shows("Your first answer counts: “They rise”").await;
+    for (release, first_answer, survived, next_step) in
+        [("3a1f8f4d", "They rise", 3, None), ("21ce56d3", "Still 100", 4, Some("Step 6 of 9"))]
+    {
+        open_tab(page, release).await;
+        page.sidebar().shows(&format!("Your first answer counts: “{first_answer}”")).await;
 
-    // The tab has stored two attacks, and this reload is the third.
-    page.button("Leave").click().await;
-    expect_status(page, "Saved").await;
-    page.set_real_time_speed().await;
-    page.region("Your attacks").shows("3 survived, no money lost").await;
+        // This reload is the last of the attacks.
+        page.button("Leave").click().await;
+        expect_status(page, "Saved").await;
+        page.set_real_time_speed().await;
+        page.region("Your attacks").shows(&format!("{survived} survived, no money lost")).await;
+        if let Some(next_step) = next_step {
+            page.sidebar().shows(next_step).await;
+        }
 
-    page.open_from_learn("Grade homework").await;
-    page.find("table", "Class").shows("3 of 7 right").await;
-    expect_csv(page, "3a1f8f4d/grades.page.csv").await;
+        page.open_from_learn("Grade homework").await;
+        page.find("table", "Class").shows("3 of 7 right").await;
+        expect_csv(page, &format!("{release}/grades.page.csv")).await;
+    }
 }
 
 pub async fn a_released_profile_keeps_its_written_work_and_its_log(page: &Page) {
-    let release = "3a1f8f4d";
+    expect_written_work(page, "3a1f8f4d", "#lab=1.7-1.7-1&ask=election").await;
+    expect_written_work(page, "21ce56d3", "#lab=1.7-1.7-2&ask=election").await;
+}
+
+/// Restores a release's profile, and finds each text in the tool that wrote it.
+async fn expect_written_work(page: &Page, release: &str, earlier_exercise: &str) {
     let sample = |file: &str| read(&format!("{release}/{file}"));
     restore_profile(page, release).await;
     let log_store = read_json(&format!("{release}/indexedDB.own_log.json"));
@@ -418,7 +445,7 @@ pub async fn a_released_profile_keeps_its_written_work_and_its_log(page: &Page) 
     expect_earlier_edits(page, release, [37, 142]).await;
 
     page.go(&format!("{}#lab", page.address())).await;
-    for fragment in [sample("lab.link").trim(), "#lab=1.7-1.7-1&ask=election"] {
+    for fragment in [sample("lab.link").trim(), earlier_exercise] {
         page.button("Your earlier logs").click().await;
         wait_for_fragment(page, fragment).await;
     }

@@ -34,7 +34,12 @@ pub(super) fn signed(servers: u8) -> Config {
 impl Tab {
     /// Opens a new saved bank, whose servers have just started.
     pub(super) fn open(config: Config, seed: u64) -> Self {
-        let (site, browser) = (Site::with_bank_of(config, seed), Browser::default());
+        Self::open_on(Site::with_bank_of(config, seed))
+    }
+
+    /// Opens the bank that a site has saved.
+    pub(super) fn open_on(site: Site) -> Self {
+        let browser = Browser::default();
         let controller = Controller::new(site.open(), Display::Page, Box::new(browser.clone()));
         let mut tab = Self { site, browser, controller, has_opened_lesson: false };
         tab.controller.skip_to_first_election();

@@ -1,6 +1,6 @@
 //! Tests of saved banks that a lie or an edit has broken: what the page says, and the way out.
 
-use super::browser::{START_AGAIN, Site, names, pay, small_config, wait};
+use super::browser::{START_AGAIN, Site, names, pay, released, small_config, wait};
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Account;
 use crate::features::sidebar::{Alarm, violation};
@@ -17,8 +17,15 @@ use raftbank_sim::sim::Config;
 const REBUILD: SessionCommand = SessionCommand::Banks(BanksCommand::Rebuild);
 
 fn left_by_0_5(name: &str) -> Site {
-    let path = format!("../../tests/released/3065275c/broken/{name}.json");
-    Site::new(serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap())
+    Site::new(serde_json::from_str(&released(&format!("3065275c/broken/{name}.json"))).unwrap())
+}
+
+/// Opens a bank file of an earlier release.
+fn import_released(path: &str) -> (Site, Session) {
+    let site = Site::with_bank();
+    let mut session = site.open();
+    assert_eq!(site.send_to_banks(&mut session, BanksCommand::Import(released(path))), []);
+    (site, session)
 }
 
 /// Opens a bank that signs, and returns its servers, the leader first.
@@ -134,16 +141,24 @@ fn a_lie_that_0_5_left_without_proof_is_not_ruled_out() {
 }
 
 #[test]
-fn a_broken_bank_that_0_6_downloaded_names_its_liar() {
-    let file = include_str!("../../../../../../tests/released/3a1f8f4d/broken.bank.json");
-    let site = Site::with_bank();
-    let mut session = site.open();
-    assert_eq!(site.send_to_banks(&mut session, BanksCommand::Import(file.to_owned())), []);
-    assert_eq!(session.run.entry.name.as_str(), "Lied to");
-    assert_eq!(bobs_card(&session), 108);
-    assert!(alarm(&session).unwrap().headline.starts_with("Bob’s 10 are gone."));
-    assert!(blame(&session).starts_with("S1 was told to lie"), "{}", blame(&session));
-    check_way_out(&site, session);
+fn a_broken_bank_that_a_release_downloaded_names_its_liar() {
+    for (release, balance) in [("3a1f8f4d", 108), ("21ce56d3", 96)] {
+        let (site, session) = import_released(&format!("{release}/broken.bank.json"));
+        assert_eq!(session.run.entry.name.as_str(), "Lied to");
+        assert_eq!(bobs_card(&session), balance);
+        assert!(alarm(&session).unwrap().headline.starts_with("Bob’s 10 are gone."));
+        assert!(blame(&session).starts_with("S1 was told to lie"), "{}", blame(&session));
+        check_way_out(&site, session);
+    }
+}
+
+#[test]
+fn a_ruined_bank_that_0_7_downloaded_opens_and_is_listed_as_ruined() {
+    let (_, mut session) = import_released("21ce56d3/ruined.bank.json");
+    wait(&mut session);
+    assert_eq!(running(session.run.live_world()).count(), 0);
+    let entry = &session.run.entry;
+    assert_eq!((entry.name.as_str(), entry.is_ruined), ("Ruined", true));
 }
 
 #[test]

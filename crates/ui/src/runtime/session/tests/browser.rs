@@ -69,6 +69,22 @@ impl Site {
         Self::new(bank::image(bank::create(config, seed, Identity(seed)).unwrap().tip().world()))
     }
 
+    /// Creates a site with the open bank and the archive that a release has left in a browser.
+    pub(crate) fn left_by(release: &str) -> Self {
+        let store = |name: &str| -> Vec<(BankId, String)> {
+            let file = released(&format!("{release}/indexedDB.banks.{name}.json"));
+            let mut file: serde_json::Value = serde_json::from_str(&file).unwrap();
+            serde_json::from_value(file["records"].take()).unwrap()
+        };
+        let local_storage = released(&format!("{release}/localStorage.json"));
+        let site = Self::new(serde_json::from_str(&local_storage).unwrap());
+        // Both stores are sorted by the banks' ids.
+        for ((id, entry), (_, keys)) in store("entries").into_iter().zip(store("keys")) {
+            site.0.borrow_mut().archive.insert(id, (entry.into(), keys.into()));
+        }
+        site
+    }
+
     /// Loads the page, and answers its first requests.
     pub(crate) fn open(&self) -> Session {
         let mut session = self.open_with(Access::Write(Storage::new(self.clone())));
@@ -248,6 +264,11 @@ impl Disk for Site {
     fn remove(&mut self, key: &str) -> Result<(), DiskError> {
         self.change(|disk| disk.remove(key))
     }
+}
+
+/// Returns the text of a file in `tests/released`.
+pub(crate) fn released(path: &str) -> String {
+    std::fs::read_to_string(format!("../../tests/released/{path}")).unwrap()
 }
 
 pub(crate) fn small_config() -> Config {

@@ -6,14 +6,14 @@ use super::super::tab::Tab;
 use super::visits::{VISITS, make, visit};
 use crate::features::attacks::{Extent, Outcome, Row};
 use crate::features::narrator::Narration;
-use crate::model::command::Command;
+use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::actions::remedy;
 use crate::model::queries::members;
 use crate::model::queries::repair::REPAIR;
 use crate::model::tamper::TamperCommand;
 use crate::runtime::controller::Sidebar;
 use crate::runtime::session::ArchiveError;
-use crate::runtime::session::tests::browser::names;
+use crate::runtime::session::tests::browser::{Site, names};
 use raftbank_bank::base::{Index, Map, ServerId};
 use raftbank_engine::scenario::parse_action;
 use raftbank_sim::sim::Chaos;
@@ -137,6 +137,25 @@ fn forging_the_last_good_copy_loses_nothing() {
         tab.wait(20);
         assert_eq!(bobs_balance(&tab), balance);
     }
+}
+
+#[test]
+fn a_copy_that_release_0_7_has_left_is_still_the_way_back() {
+    let mut tab = Tab::open_on(Site::left_by("21ce56d3"));
+    let banks = tab.controller.session.listing().entries;
+    let id_of = |name: &str| banks.iter().find(|entry| entry.name == name).unwrap().id.clone();
+    tab.send(Command::Banks(BanksCommand::Open(id_of("Forged"))));
+    for action in ["crash S1", "edit S1 block/2 \"x\"", "crash S2", "edit S2 block/2 \"x\""] {
+        tab.controller.act_for_script(parse_action(action).unwrap()).unwrap();
+    }
+    tab.wait(1);
+    tab.reload();
+    tab.wait(20);
+
+    tab.press(WAY_BACK);
+    tab.wait(20);
+    assert_eq!(tab.controller.session.listing().open, id_of("Forged (before tampering)"));
+    assert_eq!(bobs_balance(&tab), 97);
 }
 
 #[test]
