@@ -342,10 +342,9 @@ fn log_matching(up: &[&Raft<Proposal>]) {
     for (number, one) in up.iter().enumerate() {
         for other in &up[number + 1..] {
             let base = one.log().base().index.max(other.log().base().index);
-            let above =
-                |raft: &Raft<Proposal>| raft.log().between(base, raft.last_index()).to_vec();
-            let (left, right) = (above(one), above(other));
-            let pairs: Vec<_> = left.iter().zip(&right).collect();
+            let [left, right] =
+                [one, other].map(|raft| raft.log().between(base, raft.last_index()));
+            let pairs: Vec<_> = left.iter().zip(right).collect();
             let agree = pairs.iter().rposition(|(left, right)| left.term == right.term);
             let common = agree.map_or(0, |last| last + 1);
             let equal = pairs[..common].iter().all(|(left, right)| left == right);

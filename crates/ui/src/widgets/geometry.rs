@@ -172,8 +172,7 @@ pub(crate) fn encloses(polygon: &[Point], at: Point) -> bool {
 
 /// Returns the edges of a polygon.
 pub fn sides(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> + '_ {
-    let next = polygon.iter().cycle().skip(1);
-    polygon.iter().copied().zip(next.copied())
+    (0..polygon.len()).map(|corner| (polygon[corner], polygon[(corner + 1) % polygon.len()]))
 }
 
 /// Returns the distance from a point to a convex polygon, or 0 if the point is inside.
