@@ -9,6 +9,7 @@ mod cluster;
 mod driver;
 mod files;
 mod locator;
+mod origin;
 mod page;
 mod touch;
 
@@ -18,6 +19,7 @@ use std::process::Command;
 pub use driver::{Browser, Driver};
 pub use files::Download;
 pub use locator::{FINDER, Locator};
+pub use origin::serve;
 pub use page::{Frames, Page, WAIT_TIMEOUT};
 pub use touch::Point;
 

@@ -72,7 +72,7 @@ pub enum Frames {
     Few,
 }
 
-/// A WebDriver session with its own browser, showing the page under test.
+/// A WebDriver session with a browser that shows the page under test.
 pub struct Page {
     client: Client,
     driver: String,
@@ -87,22 +87,42 @@ impl Page {
             Browser::Firefox => firefox_capabilities(frames),
             Browser::WebKit => Capabilities::new(),
         };
-        let page = Self::start(driver.address(), address, capabilities).await;
+        let mut page = Self::start(driver.address(), address, capabilities).await;
+        page.visit(driver.browser(), address, frames).await;
+        page
+    }
+
+    /// Opens the page at this address in a blank tab. Firefox keeps the frame rate that it started with.
+    pub async fn visit(&mut self, browser: Browser, address: &str, frames: Frames) {
+        address.clone_into(&mut self.address);
+        self.resize(WINDOW.0, WINDOW.1).await;
 
         // Scripts that run before the page's own need Chromium's DevTools protocol.
-        if driver.browser() != Browser::Chromium {
-            page.go(address).await;
-            return page;
+        if browser != Browser::Chromium {
+            return self.go(address).await;
         }
         if frames == Frames::Few {
-            page.add_init_script(TEN_FRAMES_A_SECOND).await;
+            self.add_init_script(TEN_FRAMES_A_SECOND).await;
         }
         // The first bank is the same in every run. Later loads and other tabs need random numbers
         // of their own.
-        let fixed = page.add_init_script(&fixed_random_numbers(2)).await;
-        page.go(address).await;
-        page.remove_init_script(fixed).await;
-        page
+        let fixed = self.add_init_script(&fixed_random_numbers(2)).await;
+        self.go(address).await;
+        self.remove_init_script(fixed).await;
+    }
+
+    /// Replaces all tabs by a blank one. Their history, sessionStorage, init scripts and emulated
+    /// devices go with them.
+    pub async fn close_tabs(&self) -> Result<(), CmdError> {
+        let used = self.client.windows().await?;
+        let blank = self.client.new_window(true).await?.handle;
+        for tab in used {
+            self.client.switch_to_window(tab).await?;
+            self.client.close_window().await?;
+        }
+        self.client.switch_to_window(blank).await?;
+        self.console_errors().await;
+        Ok(())
     }
 
     /// Opens the same address in another Chromium, with this folder as its profile.
@@ -112,6 +132,7 @@ impl Page {
         let folder = format!("--user-data-dir={}", profile.display());
         arguments.expect("webdriver.json has arguments").push(folder.into());
         let page = Self::start(&self.driver, &self.address, capabilities).await;
+        page.resize(WINDOW.0, WINDOW.1).await;
         page.go(&self.address).await;
         page
     }
@@ -122,9 +143,7 @@ impl Page {
             .connect(driver)
             .await
             .unwrap_or_else(|error| panic!("no browser session: {error}"));
-        let page = Self { client, driver: driver.to_owned(), address: address.to_owned() };
-        page.resize(WINDOW.0, WINDOW.1).await;
-        page
+        Self { client, driver: driver.to_owned(), address: address.to_owned() }
     }
 
     /// Returns the address that the page was opened at.

@@ -1,7 +1,7 @@
 //! End-to-end test runner: drives the built page in a real browser.
 //!
-//! `cargo test --test e2e -- chromium::NAME` runs a test in a browser with a fresh
-//! profile. A few tests also exist as `firefox::` and `webkit::`. These variables choose the page and
+//! `cargo test --test e2e -- chromium::NAME` runs a test in a new tab with empty
+//! storage. A few tests also exist as `firefox::` and `webkit::`. These variables choose the page and
 //! the tests:
 //!
 //! | variable | meaning |
@@ -29,23 +29,21 @@
 #![allow(clippy::disallowed_types)]
 
 mod program;
+mod session;
 mod tests;
 
-use e2e::{Browser, Driver, Page, WAIT_TIMEOUT, repository, target_folder};
+use e2e::{Browser, WAIT_TIMEOUT, repository, serve, target_folder};
 use libtest_mimic::{Arguments, Failed, Trial};
 use program::Program;
-use raftbank_host::{Server, Site};
+use session::{Session, TEST_TIMEOUT};
+use std::collections::BTreeSet;
 use std::env;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::time::Duration;
+use std::sync::mpsc::channel;
+use std::time::Instant;
 use tests::{Mark, TESTS, Test};
-use tokio::runtime::Runtime;
-
-/// Ends a test whose browser hangs. Each wait has its own timeout, so this one leaves a long test
-/// enough time on a busy machine.
-const TEST_TIMEOUT: Duration = Duration::from_secs(480);
 
 fn main() -> ExitCode {
     let mut arguments = Arguments::from_args();
@@ -55,6 +53,7 @@ fn main() -> ExitCode {
 
     // Each test becomes one trial for every browser that it runs in.
     let mut trials = Vec::new();
+    let (time_sender, times) = channel();
     let is_mission = env::var("RAFTBANK_SUITE").is_ok_and(|suite| suite == "mission");
     for test in TESTS.iter().filter(|test| !is_mission || test.marks.contains(&Mark::Mission)) {
         for (prefix, browser, applies) in [
@@ -63,12 +62,23 @@ fn main() -> ExitCode {
             ("webkit", Browser::WebKit, test.marks.contains(&Mark::WebKit)),
         ] {
             let name = format!("{prefix}::{}", test.name);
-            let trial = Trial::test(name, move || run(browser, test))
-                .with_ignored_flag(test.marks.contains(&Mark::OldRelease));
+            let time_sender = time_sender.clone();
+            let trial = Trial::test(name, move || {
+                let start = Instant::now();
+                run(browser, test)?;
+                Ok(time_sender.send((start.elapsed(), prefix, test.name))?)
+            });
+            let trial = trial.with_ignored_flag(test.marks.contains(&Mark::OldRelease));
             trials.extend(applies.then_some(trial));
         }
     }
     let conclusion = libtest_mimic::run(&arguments, trials);
+    Session::close_idle();
+
+    // The longest tests are printed last, where a terminal still shows them.
+    for (time, prefix, name) in BTreeSet::from_iter(times.try_iter()) {
+        println!("{:>7.1} s  {prefix}::{name}", time.as_secs_f64());
+    }
     // A filter that matches nothing must not pass.
     if conclusion.num_passed > 0 || arguments.list {
         conclusion.exit_code()
@@ -91,42 +101,42 @@ fn built_page() -> PathBuf {
     folder
 }
 
-/// Runs a test in its own browser, and closes the browser even if the test panics.
+/// Runs a test in a new tab, and closes the browser if the test panics.
 fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
     // Serve the page. Either variable must outlive the test, because dropping it ends the server.
     let (server, program);
-    let address = if let Ok(address) = env::var("RAFTBANK_ADDRESS") {
-        address
+    let (address, is_new_origin) = if let Ok(address) = env::var("RAFTBANK_ADDRESS") {
+        (address, false)
     } else if let Some(path) = env::var_os("RAFTBANK_PROGRAM") {
         program = Program::serve(path)?;
-        program.address.clone()
+        (program.address.clone(), false)
     } else {
-        server = Server::local(Site::folder(built_page()))?;
-        server.address().to_owned()
+        server = serve(&built_page());
+        (server.address().to_owned(), true)
     };
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let driver = Driver::start(browser);
-    let page = run_for(&runtime, TEST_TIMEOUT, Page::open(&driver, &address, test.frames()))
+    let session = Session::open(browser, test.frames(), &address)
         .ok_or("the browser did not open the page")?;
+    let page = &session.page;
 
     // A failure is caught, so that the page can still be reported and the browser closed.
     let result = catch_unwind(AssertUnwindSafe(|| {
-        let errors = run_for(&runtime, TEST_TIMEOUT, async {
-            (test.run)(&page).await;
+        let errors = session.run_for(TEST_TIMEOUT, async {
+            (test.run)(page).await;
             page.console_errors().await
         });
         let errors = errors.expect("the test timed out");
         assert!(errors.is_empty(), "the page logged errors: {}", errors.join("; "));
     }));
     if result.is_err() {
-        run_for(&runtime, WAIT_TIMEOUT, page.report(test.name));
-        run_for(&runtime, WAIT_TIMEOUT, page.save_screenshot(test.name));
+        session.run_for(WAIT_TIMEOUT, page.report(test.name));
+        session.run_for(WAIT_TIMEOUT, page.save_screenshot(test.name));
     }
-    run_for(&runtime, WAIT_TIMEOUT, page.close());
-    result.map_err(|panic| resume_unwind(panic))
-}
 
-/// Runs a future, and gives up after `limit`. A driver waits for a hung browser forever.
-fn run_for<T>(runtime: &Runtime, limit: Duration, future: impl Future<Output = T>) -> Option<T> {
-    runtime.block_on(async { tokio::time::timeout(limit, future).await.ok() })
+    // At the same origin, the next test would find this one's storage.
+    if result.is_ok() && is_new_origin {
+        session.release();
+    } else {
+        session.close();
+    }
+    result.map_err(|panic| resume_unwind(panic))
 }

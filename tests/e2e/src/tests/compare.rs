@@ -4,8 +4,7 @@
 use super::hosting::{copy_built_page, wait_until_cached};
 use super::readable::assert_readable;
 use super::search::{COUNT_WORKERS, snapshot};
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
 use serde_json::json;
 
 const DOUBLE_SPEND: &str = "#compare=longest-chain&example=double_spend";
@@ -134,7 +133,7 @@ pub async fn a_lesson_shows_compare_and_the_race(page: &Page) {
 
 pub async fn compare_and_the_race_work_without_a_network(page: &Page) {
     let copy = copy_built_page();
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     let address = server.address().to_owned();
     page.go(&address).await;
     wait_until_cached(page, 1).await;

@@ -1,8 +1,8 @@
 //! Tests of homework, from the students' lessons to the teacher's spreadsheet.
 
 use super::hosting::copy_built_page;
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
+use raftbank_host::Server;
 
 /// Script that pastes a text and its HTML.
 pub const PASTE: &str = "
@@ -18,7 +18,7 @@ pub const WRONG: &str = "S3, from term 2";
 pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     // Each student has a server, and so a storage of their own.
     let site = copy_built_page();
-    let servers = [(); 3].map(|()| Server::local(Site::folder(site.path())).unwrap());
+    let servers = [(); 3].map(|()| serve(site.path()));
     let [zoe, bob, carol] = servers.each_ref().map(Server::address);
 
     // Zoë takes a lesson and a challenge. Bob reloads after a wrong answer, and then corrects it.

@@ -1,8 +1,7 @@
 //! Tests of the published page: offline use, updates through the service worker, and the
 //! Content-Security-Policy.
 
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
 use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +11,7 @@ use std::path::{Path, PathBuf};
 pub async fn the_page_opens_without_a_network(page: &Page) {
     let copy = copy_built_page();
     let folder = copy.path().to_owned();
-    let server = Server::local(Site::folder(&folder)).expect("some port is free");
+    let server = serve(&folder);
     page.go(server.address()).await;
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 7).await;
@@ -51,7 +50,7 @@ pub async fn an_unreadable_cache_does_not_keep_the_page_from_opening(page: &Page
         if (request.mode === "navigate") caches.open = () => Promise.reject(new Error("unreadable"));
     });"#;
     fs::write(&worker, format!("{failure}\n{source}")).expect("the file is writable");
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     page.go(server.address()).await;
     wait_until_cached(page, 1).await;
 
@@ -115,7 +114,7 @@ pub async fn a_half_published_version_is_not_shown(page: &Page) {
     let copy = copy_built_page();
     let folder = copy.path().to_owned();
     let index = folder.join("index.html");
-    let server = Server::local(Site::folder(&folder)).expect("some port is free");
+    let server = serve(&folder);
     page.go(server.address()).await;
     wait_until_cached(page, 1).await;
 
@@ -153,7 +152,7 @@ pub async fn a_withdrawn_version_is_not_shown(page: &Page) {
     let copy = copy_built_page();
     let index = copy.path().join("index.html");
     let original = fs::read_to_string(&index).expect("the page has an index");
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     page.go(server.address()).await;
     wait_until_cached(page, 1).await;
 
@@ -289,7 +288,7 @@ pub async fn an_injected_script_does_not_run(page: &Page) {
 /// The link preview's image is published with its stated size.
 pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
     let folder = crate::built_page();
-    let server = Server::local(Site::folder(&folder)).expect("some port is free");
+    let server = serve(&folder);
     page.go(server.address()).await;
     wait_until_cached(page, 1).await;
     let loaded = "return (async () => {
@@ -326,7 +325,7 @@ pub async fn an_altered_engine_does_not_start(page: &Page) {
     // A custom section named `x`, which changes nothing but the digest.
     module.extend([0, 2, 1, b'x']);
     fs::write(&engine, module).expect("the file is writable");
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     page.client().goto(server.address()).await.expect("the document loads");
     page.alert().shows("The bank could not open").await;
     let errors = page.console_errors().await;

@@ -2,8 +2,7 @@
 
 use super::hosting::{copy_built_page, wait_until_cached};
 use crate::program::Program;
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
 use serde_json::json;
 use std::{env, fs};
 
@@ -149,7 +148,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     for (name, text) in files {
         fs::write(folder.join(name), text).expect("the temporary folder is writable");
     }
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     let address = server.address().to_owned();
     page.go(&address).await;
     wait_until_cached(page, 1).await;

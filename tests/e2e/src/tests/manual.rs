@@ -2,8 +2,7 @@
 //! that its script runs, and that About links to the licence notices.
 
 use super::hosting::copy_built_page;
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
 use serde_json::json;
 use std::fs;
 
@@ -85,7 +84,7 @@ pub async fn help_has_no_link_without_a_manual(page: &Page) {
     let index = copy.path().join("index.html");
     let html = fs::read_to_string(&index).expect("the page has an index");
     fs::write(&index, html.replace("rel=\"help\"", "")).expect("the file is writable");
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     page.go(server.address()).await;
     open_help(page).await;
     assert!(!page.sidebar().find("link", "The manual").exists().await);

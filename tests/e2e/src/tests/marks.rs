@@ -2,8 +2,8 @@
 
 use super::homework::{PASTE, RIGHT, WRONG, answer_terms, hand_in};
 use super::hosting::copy_built_page;
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
+use raftbank_host::Server;
 use std::io::{Cursor, Write};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
@@ -14,7 +14,7 @@ const IS_BEHIND: &str = "No, S3 is behind";
 pub async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     // Each device has a server, and so a storage of its own.
     let site = copy_built_page();
-    let servers = [(); 4].map(|()| Server::local(Site::folder(site.path())).unwrap());
+    let servers = [(); 4].map(|()| serve(site.path()));
     let [ada, bobs_phone, bobs_laptop, carol] = servers.each_ref().map(Server::address);
     let sidebar = page.sidebar();
 
@@ -93,7 +93,7 @@ pub async fn a_frame_warns_before_the_first_answer(page: &Page) {
         page.address()
     );
     std::fs::write(folder.path().join("index.html"), frame).unwrap();
-    let course = Server::local(Site::folder(folder.path())).unwrap();
+    let course = serve(folder.path());
     page.go(course.address()).await;
     page.client().enter_frame(0).await.expect("the course has a frame");
     page.sidebar().shows("This frame saves answers separately").await;

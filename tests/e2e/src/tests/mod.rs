@@ -99,6 +99,7 @@ pub const TESTS: &[Test] = tests![
     first_minute::next_alone_leads_to_the_ending,
     finder::finder_agrees_with_chromium,
     cleanup::a_stopped_driver_leaves_no_profile,
+    cleanup::a_reused_browser_has_nothing_of_its_earlier_test,
     layout::the_page_opens [Mission],
     layout::the_first_screen_is_in_view_at_each_size_and_during_a_reload,
     layout::the_page_fits_its_window,

@@ -2,9 +2,8 @@
 //! They fix its first seed, and switch off a rule without which about one run in four fails.
 
 use super::hosting::{copy_built_page, wait_until_cached};
-use e2e::Page;
+use e2e::{Page, serve};
 use fantoccini::key::Key;
-use raftbank_host::{Server, Site};
 use serde_json::{Value, json};
 use std::fs;
 
@@ -93,7 +92,7 @@ pub async fn a_search_that_finds_nothing_says_so(page: &Page) {
 
 pub async fn a_failure_is_found_without_a_network(page: &Page) {
     let copy = copy_built_page();
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     page.go(server.address()).await;
     wait_until_cached(page, 1).await;
     drop(server);
@@ -116,7 +115,7 @@ pub async fn a_search_that_cannot_run_says_why(page: &Page) {
     fs::remove_file(&script).expect("it can be removed");
     // Remove the service worker, whose cache would hide the second version of the script.
     fs::remove_file(copy.path().join("worker.js")).expect("it can be removed");
-    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    let server = serve(copy.path());
     page.go(server.address()).await;
     page.find_a_failure().await;
     let sidebar = page.sidebar();

@@ -3,8 +3,7 @@
 
 use super::hosting::{copy_built_page, wait_until_cached};
 use super::log_viewer::wait_until_tools_are_cached;
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -21,7 +20,7 @@ pub async fn a_missing_tool_says_why_and_opens_later(page: &Page) {
     let status = copy.path().join("raftbank-tools.status");
     let module = fs::read(&path).unwrap();
     fs::remove_file(&path).unwrap();
-    let server = Server::local(Site::folder(copy.path())).unwrap();
+    let server = serve(copy.path());
     page.go(&format!("{}#lab=1.2-1", server.address())).await;
     page.sidebar().shows("The Log lab could not be loaded.").await;
     page.sidebar().shows("The server does not have it").await;
@@ -51,7 +50,7 @@ pub async fn a_missing_tool_says_why_and_opens_later(page: &Page) {
 /// the offline worker does not see, and it also counts for the next version.
 pub async fn the_tools_work_offline_after_one_visit(page: &Page) {
     let copy = copy_built_page();
-    let server = Server::local(Site::folder(copy.path())).unwrap();
+    let server = serve(copy.path());
     page.go(server.address()).await;
     wait_until_cached(page, 1).await;
     let address = server.address().to_owned();
@@ -62,7 +61,7 @@ pub async fn the_tools_work_offline_after_one_visit(page: &Page) {
     page.region("Cluster").shows("S1").await;
 
     // Open a tool once, and then publish a newer version, which must cache its tools unasked.
-    let server = Server::local(Site::folder(copy.path())).unwrap();
+    let server = serve(copy.path());
     page.go(&format!("{}#lab=1.2-1", server.address())).await;
     wait_until_tools_are_cached(page, 1).await;
     let index = copy.path().join("index.html");

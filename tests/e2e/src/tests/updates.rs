@@ -4,8 +4,8 @@
 //! that the host no longer has, and must get to the new version without losing the bank.
 
 use super::hosting::{copy, copy_built_page, reopen_tab, wait_until_cached};
-use e2e::Page;
-use raftbank_host::{Server, Site};
+use e2e::{Page, serve};
+use raftbank_host::Server;
 use std::path::PathBuf;
 use std::{env, fs};
 use tempfile::TempDir;
@@ -20,7 +20,7 @@ struct Host {
 
 impl Host {
     async fn visited(page: &Page, folder: TempDir) -> Self {
-        let server = Server::local(Site::folder(folder.path())).expect("some port is free");
+        let server = serve(folder.path());
         page.go(server.address()).await;
         page.leader_in_real_time().await;
         page.pay("Alice", "Bob", 7).await;
