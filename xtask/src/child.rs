@@ -1,13 +1,12 @@
 //! Runs child processes, and counts the tests that they report.
 
 use crate::error::{Result, TaskError};
+use crate::process_tree::ProcessTree;
 use crate::test_counts::TestCounts;
-use std::io::{self, BufRead, BufReader, IsTerminal, Write};
-use std::process::{Child, Command, ExitStatus, Stdio};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::{RecvTimeoutError, channel};
-use std::thread::{self, JoinHandle};
+use std::io::{self, BufRead, BufReader, IsTerminal, Read, Write};
+use std::process::{Command, ExitStatus, Stdio};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
+use std::thread;
 use std::time::{Duration, Instant};
 
 /// Time between progress lines when the output is not a terminal.
@@ -43,59 +42,42 @@ pub fn run_with_progress(command: &mut Command, what: &str) -> Result<()> {
 /// [`Self::wait`], because a terminal has room for only one progress bar.
 pub struct Background {
     name: String,
-    child: Child,
-    is_forwarding: Arc<AtomicBool>,
-    lines: Option<JoinHandle<Vec<String>>>,
+    process: ProcessTree,
+    lines: Receiver<String>,
 }
 
 impl Background {
     pub fn start(command: &mut Command) -> Result<Self> {
-        let spawned = command.stderr(Stdio::piped()).spawn();
-        let mut child = spawned.map_err(|error| cannot_start(command, error))?;
-        let lines = BufReader::new(child.stderr.take().expect("its errors are piped")).lines();
-
-        // A thread keeps the lines until `wait` is called, and from then on prints them at once.
-        let is_forwarding = Arc::new(AtomicBool::new(false));
-        let forwarding = is_forwarding.clone();
-        let lines = thread::spawn(move || {
-            let mut silent = Vec::new();
-            for line in lines.map_while(Result::ok) {
-                if forwarding.load(Ordering::SeqCst) {
-                    eprintln!("{line}");
-                } else {
-                    silent.push(line);
-                }
-            }
-            silent
-        });
-        Ok(Self { name: shown(command), child, is_forwarding, lines: Some(lines) })
+        let mut process = ProcessTree::start(command.stderr(Stdio::piped()))?;
+        let lines = lines_of(process.root.stderr.take().expect("its errors are piped"), |_| {});
+        Ok(Self { name: shown(command), process, lines })
     }
 
     pub fn has_ended(&mut self) -> bool {
-        !matches!(self.child.try_wait(), Ok(None))
+        !matches!(self.process.root.try_wait(), Ok(None))
     }
 
     /// Waits for the process to exit. If it fails, prints the output that was held back.
     pub fn wait(mut self) -> Result<()> {
-        self.is_forwarding.store(true, Ordering::SeqCst);
+        let held_back: Vec<String> = self.lines.try_iter().collect();
+        self.lines.iter().for_each(|line| eprintln!("{line}"));
         let failed = |source| TaskError::Spawn { command: self.name.clone(), source };
-        let status = self.child.wait().map_err(failed)?;
-        let silent =
-            self.lines.take().map_or_else(Vec::new, |lines| lines.join().unwrap_or_default());
+        let status = self.process.root.wait().map_err(failed)?;
         if status.success() {
             return Ok(());
         }
-        silent.iter().for_each(|line| eprintln!("{line}"));
-        Err(TaskError::Exit { command: self.name.clone(), status })
+        held_back.iter().for_each(|line| eprintln!("{line}"));
+        Err(TaskError::Exit { command: self.name, status })
     }
 }
 
-impl Drop for Background {
-    fn drop(&mut self) {
-        // Errors mean that the process has exited already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
+/// Reads a pipe in a thread, so that its writer never blocks, and a wait for a line can time out.
+/// `on_arrival` sees each line at once.
+pub fn lines_of(pipe: impl Read + Send + 'static, on_arrival: fn(&String)) -> Receiver<String> {
+    let (sender, receiver) = channel();
+    let mut lines = BufReader::new(pipe).lines().map_while(Result::ok).inspect(on_arrival);
+    thread::spawn(move || lines.try_for_each(|line| sender.send(line)));
+    receiver
 }
 
 /// Like [`run`], and adds up the summary lines of test runners in its standard output.

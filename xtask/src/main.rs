@@ -19,6 +19,7 @@ mod consent;
 mod error;
 mod files;
 mod page;
+mod process_tree;
 mod system_packages;
 mod test_counts;
 mod tools;

@@ -9,6 +9,7 @@ use crate::build_env::{BuildEnv, find_on_path, tools_folder};
 use crate::child::{output_of, run};
 use crate::consent::{Consent, is_root};
 use crate::error::{Result, TaskError, cannot};
+use crate::files::remove;
 use crate::tools::{NPM, Need};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -101,9 +102,8 @@ fn unpack(build_env: &BuildEnv, package: &str, home: &Path) -> Result<()> {
     let work = home.with_extension("download");
     let (lists, files) = (work.join("lists"), work.join("files"));
     // An interrupted download may have left either folder behind.
-    for folder in [&work, home].into_iter().filter(|folder| folder.exists()) {
-        fs::remove_dir_all(folder).map_err(cannot("empty", folder))?;
-    }
+    remove(&work)?;
+    remove(home)?;
     fs::create_dir_all(lists.join("partial")).map_err(cannot("create", &lists))?;
     for arguments in [&["update"][..], &["download", package]] {
         // Private package lists, because only root may update the system's.
@@ -120,7 +120,7 @@ fn unpack(build_env: &BuildEnv, package: &str, home: &Path) -> Result<()> {
         }
     }
     fs::rename(&files, home).map_err(cannot("write", home))?;
-    fs::remove_dir_all(&work).map_err(cannot("empty", &work))
+    remove(&work)
 }
 
 /// Returns the programs that these needs require, and that are not installed.

@@ -6,11 +6,10 @@
 use crate::browser::Browser;
 use crate::build_env::{BuildEnv, find_on_path, is_snap, tools_folder};
 use crate::child::{Background, output_of, run, run_with_progress};
-use crate::error::{Result, TaskError, cannot};
-use crate::files::digest;
+use crate::error::{Result, TaskError};
+use crate::files::{digest, read_text};
 use crate::system_packages;
 use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -200,8 +199,7 @@ fn cargo_about() -> Tool {
 
 /// The wasm-bindgen CLI must have exactly the version of the crate in `Cargo.lock`.
 fn wasm_bindgen(root: &Path) -> Result<Tool> {
-    let path = root.join("Cargo.lock");
-    let lock = fs::read_to_string(&path).map_err(cannot("read", &path))?;
+    let lock = read_text(&root.join("Cargo.lock"))?;
     let version = locked_version(&lock, "wasm-bindgen").ok_or(TaskError::NoWasmBindgen)?;
     let tool = Tool::new(&["wasm-bindgen", "wasm-bindgen-test-runner"], version);
     Ok(Tool { package: "wasm-bindgen-cli", source: Source::Registry, ..tool })

@@ -8,14 +8,15 @@ use super::args::BuildTimesOptions;
 use super::server::{SERVE, Server, trunk_serve};
 use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
-use crate::error::{Result, TaskError, cannot};
-use crate::files::read_text;
+use crate::error::{Result, TaskError};
+use crate::files::{read_text, temporary_folder, write};
 use crate::tools::{Need, provide};
 use clap::ValueEnum;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 use std::time::{Duration, Instant};
-use std::{env, fs, thread};
+use tempfile::TempDir;
 
 /// The unit of the times in `/proc/stat`.
 const TICKS_PER_SECOND: f64 = 100.0;
@@ -64,13 +65,12 @@ pub fn measure(mut build_env: BuildEnv, options: &BuildTimesOptions) -> Result<(
 /// otherwise read both configurations.
 struct Checkout<'a> {
     build_env: &'a BuildEnv,
-    folder: PathBuf,
+    folder: TempDir,
 }
 
 impl<'a> Checkout<'a> {
     fn of(build_env: &'a BuildEnv, commit: &str) -> Result<Self> {
-        let folder = env::temp_dir().join(format!("raftbank-times-{}", std::process::id()));
-        let checkout = Self { build_env, folder };
+        let checkout = Self { build_env, folder: temporary_folder()? };
         run(build_env.command("git").args(["clone", "--quiet", "."]).arg(checkout.root()))?;
         run(checkout.command("git").args(["checkout", "--quiet", "--detach", commit]))?;
         run(checkout.command("cargo").args(["fetch", "--quiet"]))?;
@@ -78,7 +78,7 @@ impl<'a> Checkout<'a> {
     }
 
     fn root(&self) -> PathBuf {
-        self.folder.join("clone")
+        self.folder.path().join("clone")
     }
 
     fn command(&self, program: &str) -> Command {
@@ -88,7 +88,7 @@ impl<'a> Checkout<'a> {
     /// Moves a command into this clone, with its own tool cache.
     fn inside(&self, mut command: Command) -> Command {
         command.current_dir(self.root()).env_remove("CARGO_TARGET_DIR");
-        command.env("XDG_CACHE_HOME", self.folder.join("cache"));
+        command.env("XDG_CACHE_HOME", self.folder.path().join("cache"));
         command
     }
 
@@ -105,7 +105,7 @@ impl<'a> Checkout<'a> {
             }
             Part::Install => {
                 cargo.args(["install", "--locked", "--path", ".", "--features", "page", "--root"]);
-                cargo.arg(self.folder.join("installed"));
+                cargo.arg(self.folder.path().join("installed"));
                 Ok(vec![timed("install", || run(&mut cargo))?])
             }
             Part::Test => {
@@ -136,24 +136,18 @@ impl<'a> Checkout<'a> {
             let files = output_of(self.command("git").arg("ls-files")).unwrap_or_default();
             let file = files.lines().find(|file| file.ends_with(ending)).unwrap_or(ending);
             let file = self.root().join(file);
-            let source = fs::read_to_string(&file).map_err(cannot("read", &file))?;
+            let source = read_text(&file)?;
             let edited = source.replace(text, &format!("{text} very"));
             if edited == source {
                 return Err(TaskError::MissingText { text, file });
             }
             timings.push(timed(name, || {
-                fs::write(&file, edited).map_err(cannot("write", &file))?;
+                write(&file, edited.as_bytes())?;
                 server.wait_for("The page is rebuilt").map(drop)
             })?);
         }
         wait_until_idle()?;
         Ok(timings)
-    }
-}
-
-impl Drop for Checkout<'_> {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.folder);
     }
 }
 
@@ -180,8 +174,7 @@ fn wait_until_idle() -> Result<()> {
 
 /// Returns the machine's time so far in user mode, at low priority and in the kernel.
 fn cpu_seconds() -> Result<f64> {
-    let file = Path::new("/proc/stat");
-    let text = fs::read_to_string(file).map_err(cannot("read", file))?;
+    let text = read_text(Path::new("/proc/stat"))?;
     let ticks = text.split_whitespace().skip(1).take(3).filter_map(|word| word.parse::<f64>().ok());
     Ok(ticks.sum::<f64>() / TICKS_PER_SECOND)
 }

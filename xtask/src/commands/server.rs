@@ -1,12 +1,13 @@
 //! Runs a command that serves the page, for the checks and the measurements.
 
 use crate::build_env::BuildEnv;
-use crate::child::{cannot_start, shown};
+use crate::child::{cannot_start, lines_of, shown};
 use crate::error::{Result, TaskError};
-use std::io::{self, BufRead, BufReader, Read, Write};
+use crate::process_tree::ProcessTree;
+use std::io::{self, Read, Write};
 use std::net::{TcpListener, TcpStream};
-use std::process::{Child, Command, Stdio};
-use std::sync::mpsc::{Receiver, channel};
+use std::process::{Command, Stdio};
+use std::sync::mpsc::Receiver;
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -28,24 +29,17 @@ const ANSWER_LIMIT: Duration = Duration::from_secs(60);
 /// A running server, which is stopped when it is dropped.
 pub struct Server {
     command: String,
-    process: Child,
+    _process: ProcessTree,
     lines: Receiver<String>,
 }
 
 impl Server {
     /// Starts a server, and waits until it serves the page. Returns it with its address.
     pub fn start(command: &mut Command) -> Result<(Self, String)> {
-        let spawned = command.stdout(Stdio::piped()).spawn();
-        let mut process = spawned.map_err(|error| cannot_start(command, error))?;
-        let output = BufReader::new(process.stdout.take().expect("its output is piped"));
-        let (sender, lines) = channel();
-        thread::spawn(move || {
-            for line in output.lines().map_while(Result::ok) {
-                println!("{line}");
-                let _ = sender.send(line);
-            }
-        });
-        let server = Self { command: shown(command), process, lines };
+        let mut process = ProcessTree::start(command.stdout(Stdio::piped()))?;
+        let output = process.root.stdout.take().expect("its output is piped");
+        let lines = lines_of(output, |line| println!("{line}"));
+        let server = Self { command: shown(command), _process: process, lines };
 
         // The server has chosen its port, and prints it. One request shows that the page is there.
         let line = server.wait_for(LOOPBACK)?;
@@ -71,14 +65,6 @@ impl Server {
             }
         }
         Err(TaskError::ServerFailed { command: self.command.clone(), awaited })
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        // Errors mean that the process has exited already.
-        let _ = self.process.kill();
-        let _ = self.process.wait();
     }
 }
 

@@ -4,9 +4,8 @@
 //! stay as they are. An environment variable turns one switch on at run time.
 
 use super::bugs::Bug;
-use super::{PlantedError, SWITCH, all_bugs, io_error};
-use crate::files::copy_folder;
-use std::fs;
+use super::{PlantedError, SWITCH, all_bugs};
+use crate::files::{copy, copy_folder, read_text, remove, write};
 use std::path::Path;
 
 /// The crates with bugs, and those that they depend on.
@@ -40,32 +39,32 @@ debug-assertions = false
 
 const EFFORT: &str = "tests/effort";
 
-const DRIVER: &str = include_str!("driver.rs");
+const DRIVER: &str = "src/commands/planted/driver.rs";
 
 /// Copies the engine of the checkout `sources` to `folder`, and plants all bugs there.
 pub fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
     let crates = folder.join("crates");
-    if crates.exists() {
-        fs::remove_dir_all(&crates).map_err(io_error(&crates))?;
-    }
+    remove(&crates)?;
     for name in CRATES {
-        let from = sources.join("crates").join(name);
-        copy_folder(&from, &crates.join(name)).map_err(PlantedError::Build)?;
+        copy_folder(&sources.join("crates").join(name), &crates.join(name))?;
     }
     // The crates' tests use this one, except in a checkout of an earlier release.
     let effort = sources.join(EFFORT);
     if effort.is_dir() {
-        copy_folder(&effort, &folder.join(EFFORT)).map_err(PlantedError::Build)?;
+        copy_folder(&effort, &folder.join(EFFORT))?;
     }
 
     // The copy is a workspace of its own, with the same versions of its dependencies.
-    let shared = workspace_tables(&read(&sources.join("Cargo.toml"))?);
-    write(&folder.join("Cargo.toml"), &format!("{MANIFEST}{shared}"))?;
-    write(&folder.join("Cargo.lock"), &read(&sources.join("Cargo.lock"))?)?;
-    write(&crates.join("sim/src/bin/driver.rs"), DRIVER)?;
+    let shared = workspace_tables(&read_text(&sources.join("Cargo.toml"))?);
+    write(&folder.join("Cargo.toml"), format!("{MANIFEST}{shared}").as_bytes())?;
+    copy(&sources.join("Cargo.lock"), &folder.join("Cargo.lock"))?;
+    copy(
+        &Path::new(env!("CARGO_MANIFEST_DIR")).join(DRIVER),
+        &crates.join("sim/src/bin/driver.rs"),
+    )?;
     all_bugs().try_for_each(|bug| {
         let path = crates.join(bug.file);
-        write(&path, &with_bug(&read(&path)?, bug)?)
+        Ok(write(&path, with_bug(&read_text(&path)?, bug)?.as_bytes())?)
     })
 }
 
@@ -97,15 +96,6 @@ fn workspace_tables(manifest: &str) -> String {
     lines.collect()
 }
 
-fn read(path: &Path) -> Result<String, PlantedError> {
-    fs::read_to_string(path).map_err(io_error(path))
-}
-
-fn write(path: &Path, text: &str) -> Result<(), PlantedError> {
-    let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
-    folder.and_then(|()| fs::write(path, text)).map_err(io_error(path))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -117,7 +107,7 @@ mod tests {
         plant(&BuildEnv::open().unwrap().root, folder.path())
             .unwrap_or_else(|error| panic!("{error}"));
         for Bug { name, file, .. } in all_bugs() {
-            let planted = read(&folder.path().join("crates").join(file)).unwrap();
+            let planted = read_text(&folder.path().join("crates").join(file)).unwrap();
             assert!(planted.contains(&format!("bug == {name:?}")), "{name} has no switch");
         }
     }

@@ -16,18 +16,18 @@ mod progress_bugs;
 mod single_test;
 
 use crate::build_env::BuildEnv;
-use crate::child::run_with_progress;
+use crate::child::{cannot_start, lines_of, run_with_progress};
 use crate::commands::args::PlantedOptions;
 use crate::error::TaskError;
+use crate::process_tree::ProcessTree;
 use bugs::{BUGS, Bug, Mode};
 use directed::DIRECTED_TESTS;
 use progress_bugs::PROGRESS_BUGS;
-use std::io::{self, BufRead, BufReader};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
-use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
-use std::{env, fmt, thread};
+use std::{env, fmt};
 
 /// The environment variable that names the active bug.
 const SWITCH: &str = "RAFTBANK_PLANTED";
@@ -40,12 +40,10 @@ const SEED_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[derive(Debug, thiserror::Error)]
 pub enum PlantedError {
-    #[error("{}: {source}", path.display())]
-    Io { path: PathBuf, source: io::Error },
     #[error("the text that '{bug}' replaces occurs {count} times in {file}, and must occur once")]
     Stale { bug: &'static str, file: &'static str, count: usize },
     #[error(transparent)]
-    Build(TaskError),
+    Task(#[from] TaskError),
     #[error("the search fails without a bug")]
     Control,
     #[error("the test {test} is missing, or fails without a bug")]
@@ -145,20 +143,13 @@ fn measure(
         return Ok(());
     }
     let mut build = build_env.cargo();
-    build.current_dir(folder).args([
-        "build",
-        "--release",
-        "--bin",
-        "driver",
-        "--target-dir",
-        "target",
-    ]);
-    run_with_progress(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
+    build.args(["build", "--release", "--bin", "driver", "--target-dir", "target"]);
+    run_with_progress(build.current_dir(folder), "the engine with its bugs")?;
     let driver = folder.join(format!("target/release/driver{}", env::consts::EXE_SUFFIX));
 
     println!("\n| bug | mode | {} | failure |\n|---|---|---|---|", search.heading());
     for (name, mode) in chosen {
-        let outcome = run_driver(&driver, name, mode, search).map_err(io_error(&driver))?;
+        let outcome = run_driver(&driver, name, mode, search)?;
         println!("| {name} | {} | {outcome} |", mode.name());
         if name == CONTROL && !matches!(outcome, Outcome::Missed) {
             return Err(PlantedError::Control);
@@ -168,16 +159,11 @@ fn measure(
 }
 
 /// Runs the driver, which prints a number before each run, and then the failure if there is one.
-fn run_driver(driver: &Path, bug: &str, mode: Mode, search: Search) -> io::Result<Outcome> {
+fn run_driver(driver: &Path, bug: &str, mode: Mode, search: Search) -> Result<Outcome, TaskError> {
     let mut command = Command::new(driver);
     command.arg(mode.name()).args(search.arguments()).env(SWITCH, bug);
-    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
-    let output = BufReader::new(child.stdout.take().expect("its output is piped"));
-
-    // A thread reads the lines, so that waiting for the next one can time out.
-    let (sender, lines) = channel();
-    let mut printed = output.lines().map_while(Result::ok);
-    thread::spawn(move || printed.try_for_each(|line| sender.send(line)));
+    let mut process = ProcessTree::start(command.stdout(Stdio::piped()).stderr(Stdio::null()))?;
+    let lines = lines_of(process.root.stdout.take().expect("its output is piped"), |_| {});
     let mut at = String::new();
     let mut failure = None;
     loop {
@@ -185,22 +171,15 @@ fn run_driver(driver: &Path, bug: &str, mode: Mode, search: Search) -> io::Resul
             Ok(line) if line.parse::<u64>().is_ok() => at = line,
             Ok(line) => _ = failure.get_or_insert(line),
             Err(RecvTimeoutError::Disconnected) => break,
-            Err(RecvTimeoutError::Timeout) => {
-                child.kill()?;
-                child.wait()?;
-                return Ok(Outcome::Hung { at });
-            }
+            Err(RecvTimeoutError::Timeout) => return Ok(Outcome::Hung { at }),
         }
     }
-    Ok(match (child.wait()?.success(), failure) {
+    let status = process.root.wait().map_err(|error| cannot_start(&command, error))?;
+    Ok(match (status.success(), failure) {
         (_, Some(failure)) => Outcome::Found { at, failure },
         (true, None) => Outcome::Missed,
         (false, None) => Outcome::Crashed { at },
     })
-}
-
-fn io_error(path: &Path) -> impl FnOnce(io::Error) -> PlantedError {
-    move |source| PlantedError::Io { path: path.to_owned(), source }
 }
 
 /// The last two cells of a row.

@@ -1,7 +1,8 @@
 //! Runs one test of the planted copy, with one bug switched on.
 
-use super::{CONTROL, PlantedError, SWITCH, io_error};
+use super::{CONTROL, PlantedError, SWITCH};
 use crate::build_env::BuildEnv;
+use crate::child::cannot_start;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -25,6 +26,6 @@ pub fn command(
 
 /// Runs the command, and returns what the test printed.
 pub fn output(command: &mut Command) -> Result<String, PlantedError> {
-    let output = command.output().map_err(io_error(Path::new(command.get_program())))?;
+    let output = command.output().map_err(|error| cannot_start(command, error))?;
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
