@@ -10,6 +10,11 @@ on:
 permissions:
   contents: read
 
+# A newer push to the same branch replaces a run.
+concurrency:
+  group: newcomers-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
   readme:
     name: ${{ matrix.system }}

@@ -25,6 +25,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
+      actions: read
       contents: read
       pages: write
       id-token: write
@@ -38,7 +39,15 @@ jobs:
         with:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - run: rustup toolchain install 1.95 && rustup default 1.95
-      - run: cargo xtask build --site-url "$SITE_URL"
+      # After Test, the site that it has tested is published. Otherwise one is built.
+      - if: github.event_name == 'workflow_run'
+        uses: actions/download-artifact@v8
+        with:
+          name: site
+          path: dist
+          run-id: ${{ github.event.workflow_run.id }}
+          github-token: ${{ github.token }}
+      - run: cargo xtask build --site-url "$SITE_URL" ${{ github.event_name == 'workflow_run' && '--built' || '' }}
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

@@ -10,10 +10,25 @@ on:
 permissions:
   contents: read
 
+# A newer push to the same branch replaces a run.
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
-  all:
+  test:
+    name: ${{ matrix.tier }}
     # A teacher's fork only publishes.
     if: github.event_name != 'push' || !github.event.repository.fork || github.ref_type == 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - tier: all
+            flags: --all
+          # Without a tag, the checks of the archive and of updates are left out.
+          - tier: release
+            flags: ${{ github.ref_type == 'tag' && '--release' || '--only full-size --only windows --only macos --only semver' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:
@@ -25,16 +40,18 @@ jobs:
       - run: rustup toolchain install 1.95 --profile default && rustup default 1.95
       - uses: Swatinem/rust-cache@v2
         with:
+          key: ${{ matrix.tier }}
           cache-directories: ~/.cache/raftbank
-      - run: cargo xtask test --all --yes
-      - run: cargo xtask test --yes ${{ github.ref_type == 'tag' && '--release' || '--only semver' }}
-      - uses: actions/upload-artifact@v7
+          cache-on-failure: true
+      - run: cargo xtask test --yes ${{ matrix.flags }}
+      - if: matrix.tier == 'all'
+        uses: actions/upload-artifact@v7
         with:
           name: site
           path: target/xtask/dist
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: screenshots
+          name: screenshots-${{ matrix.tier }}
           path: target/e2e
           if-no-files-found: ignore

@@ -132,7 +132,7 @@ fn success_messages_do_not_assume_one_solution() {
 }
 
 #[test]
-fn doing_nothing_fails_and_at_full_effort_no_single_action_beats_the_solution() {
+fn doing_nothing_fails_and_no_single_action_beats_the_solution_exhaustively() {
     let number = |name, otherwise| {
         let text = std::env::var(name).ok();
         text.map_or(otherwise, |text| text.parse().unwrap_or_else(|_| panic!("{name} is a number")))

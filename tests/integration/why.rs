@@ -20,17 +20,15 @@ use raftbank::sim::{Action, Node, Simulation, World, swarm};
 use raftbank::trace::{DiskRecord, Event, EventId, EventKind, Trace};
 use raftbank::why::{Answer, Claim, Question, Reason, Remedy, answer};
 use rand::RngExt;
-use test_effort::effort;
+use test_effort::{effort, on_all_cores};
 
 /// The approximate number of moments per run at which questions are asked.
 const MOMENTS: u64 = 20;
 
 #[test]
 fn every_answer_is_true() {
-    let mut claim_kinds = Set::new();
-    for seed in 0..effort(3, 60) {
-        claim_kinds.extend(check_run(seed, Rules::ALL_ON));
-    }
+    let runs = on_all_cores(0..effort(3, 60), |seed| check_run(seed, Rules::ALL_ON));
+    let claim_kinds: Set<String> = runs.into_iter().flatten().collect();
     // The full number of runs produces every kind of claim.
     let kinds = [
         "nothing",
@@ -55,10 +53,9 @@ fn every_answer_is_true() {
 
 /// With a rule off, invariants may be violated, but every question must still get an answer.
 #[test]
-fn questions_are_answered_with_any_rule_off() {
-    for (seed, rule) in Rule::ALL.into_iter().enumerate().step_by(effort(5, 1)) {
-        check_run(seed as u64, Rules::ALL_ON.without(rule));
-    }
+fn questions_are_answered_with_any_rule_off_exhaustively() {
+    let runs = (0..).zip(Rule::ALL).step_by(effort(5, 1));
+    on_all_cores(runs, |(seed, rule)| check_run(seed, Rules::ALL_ON.without(rule)));
 }
 
 /// Checks the answers at random moments of one run. Returns the kinds of claims that occurred.

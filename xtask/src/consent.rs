@@ -17,8 +17,7 @@ pub enum Consent {
 impl Consent {
     /// Root, CI and the flag `--yes`, which is `is_approved`, consent in advance.
     pub fn of_user(is_approved: bool) -> Self {
-        let is_ci = env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&&*value));
-        Self::of(is_approved || is_ci || is_root(), io::stdin().is_terminal())
+        Self::of(is_approved || is_ci() || is_root(), io::stdin().is_terminal())
     }
 
     fn of(is_given: bool, has_terminal: bool) -> Self {
@@ -40,6 +39,11 @@ impl Consent {
             Self::Denied => false,
         }
     }
+}
+
+/// Whether the variable `CI` says that nobody is watching.
+pub fn is_ci() -> bool {
+    env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&&*value))
 }
 
 pub fn is_root() -> bool {

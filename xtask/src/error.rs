@@ -16,12 +16,10 @@ pub enum TaskError {
     Exit { command: String, status: ExitStatus },
     #[error("cargo did not report {0}")]
     NotReported(String),
-    #[error("--rest continues `cargo xtask test`, whose native tests have not passed here")]
-    NothingToContinue,
     #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
     ApiChanged(Vec<&'static str>),
-    #[error("some steps did not pass. To repeat them: {0}")]
-    StepsFailed(String),
+    #[error("some steps did not pass. To repeat them: cargo xtask test --only {}", .0.join(" --only "))]
+    StepsFailed(Vec<&'static str>),
 
     #[error("no place for tools: set HOME or XDG_CACHE_HOME to a folder")]
     NoCache,

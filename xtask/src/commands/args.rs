@@ -33,6 +33,9 @@ pub enum Task {
         /// The address at which the folder will be published. Link previews need it for their image.
         #[arg(long, value_name = "URL")]
         site_url: Option<SiteUrl>,
+        /// Only writes --site-url into the page that is in the folder, instead of building it again.
+        #[arg(long, requires = "site_url", conflicts_with_all = ["debug", "local"])]
+        built: bool,
     },
     /// Builds an archive with the program and the static site, in target/dist.
     Dist(DistOptions),
@@ -92,13 +95,16 @@ pub struct TestOptions {
     /// WebAssembly target is installed, Clippy also checks the page's components.
     #[arg(long, conflicts_with_all = ["only", "all", "explore", "release"])]
     pub quick: bool,
-    /// Adds the lints, the published page and more browsers, and runs the slow tests at full size.
+    /// Runs only the checks of formatting, the linters and the documentation's build.
+    #[arg(long, conflicts_with_all = ["only", "quick", "all", "explore", "release"])]
+    pub lints: bool,
+    /// Adds the lints, the slow tests, the published page and more browsers.
     #[arg(long, conflicts_with = "explore")]
     pub all: bool,
-    /// With --all, leaves out the tests that a plain `cargo xtask test` has just run at the same size.
+    /// With --all, leaves out the steps of a plain `cargo xtask test`.
     #[arg(long, requires = "all")]
     pub rest: bool,
-    /// Runs the checks of a release instead: the archive, the API, and updates from an old release.
+    /// Runs the checks of a release instead: all random cases, other systems, the archive and the API.
     #[arg(long, conflicts_with_all = ["all", "explore"])]
     pub release: bool,
     /// Runs the checks whose results vary instead: new seeds, live clusters and long measurements.
@@ -222,6 +228,7 @@ mod tests {
             ("xtask build --debug out", true),
             ("xtask build --site-url https://example.org/raftbank/", true),
             ("xtask build --site-url example.org", false),
+            ("xtask build --built", false),
             ("xtask measure --hours 2 --built", true),
             ("xtask test --only fmt --only e2e", true),
             ("xtask planted --seeds 10 --only none --only read-before-apply", true),

@@ -42,14 +42,16 @@ pub fn run() -> Result<ExitCode, Box<dyn Error>> {
 fn run_task(task: Task) -> Result<(), Box<dyn Error>> {
     let mut build_env = BuildEnv::open()?;
     match task {
-        Task::Build { folder, debug, local, site_url } => {
+        Task::Build { folder, debug, local, site_url, built } => {
             let (profile, extent) = match (debug, local) {
                 (true, _) => ("dev", Extent::WithTools),
                 (_, true) => (page::LOCAL, Extent::WithTools),
                 _ => (page::PUBLISHED, Extent::Site),
             };
             let dist = absolute(&folder.unwrap_or_else(|| build_env.root.join("dist")))?;
-            page::build(&mut build_env, profile, extent, &dist)?;
+            if !built {
+                page::build(&mut build_env, profile, extent, &dist)?;
+            }
             if let Some(url) = site_url {
                 url.write_into(&dist)?;
             }

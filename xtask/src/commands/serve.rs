@@ -3,6 +3,7 @@
 use super::args::ServeOptions;
 use crate::build_env::BuildEnv;
 use crate::error::TaskError;
+use crate::page::module::{self, SIDE_TOOLS};
 use crate::page::{self, Extent, side_tools};
 use crate::tools::start_fast_bindgen;
 use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
@@ -65,7 +66,7 @@ fn add_side_tools(
     dist: &Path,
     changes: &Receiver<PathBuf>,
 ) -> Result<Option<PathBuf>, TaskError> {
-    let mut compilation = side_tools::start(build_env, profile)?;
+    let mut compilation = module::start(build_env, profile, &[SIDE_TOOLS])?;
     while !compilation.has_ended() {
         if let Ok(changed) = changes.recv_timeout(DEBOUNCE) {
             return Ok(Some(changed));

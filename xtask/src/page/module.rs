@@ -2,7 +2,7 @@
 
 use super::PUBLISHED;
 use crate::build_env::{BuildEnv, adding_rustflags, flags_without_home};
-use crate::child::{run, run_with_progress};
+use crate::child::{Background, run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
 use crate::files::{empty, read, write};
 use crate::tools::{WASM, bindgen, bindgen_digest, provide_bindgen_during, provide_target};
@@ -35,9 +35,14 @@ pub fn compile(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Resul
     })
 }
 
+/// Starts compiling modules on the cores that other work leaves idle.
+pub fn start(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Result<Background> {
+    Background::start(&mut compilation(build_env.low_priority_cargo(), profile, modules))
+}
+
 /// Adds the arguments that compile these modules to a cargo command. Trunk gives the same ones for
 /// the local page, so the two share that build.
-pub fn compilation(mut command: Command, profile: &str, modules: &[Module]) -> Command {
+fn compilation(mut command: Command, profile: &str, modules: &[Module]) -> Command {
     command.args(["build", "--target", WASM, "--profile", profile]);
     for Module { program } in modules {
         command.args(["--package", program, "--bin", program]);

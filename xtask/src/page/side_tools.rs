@@ -4,10 +4,10 @@
 //! module, which the page fetches when one of them opens. Building it afterwards lets the bank open
 //! sooner.
 
-use super::module::{Bound, SIDE_TOOLS, compilation, compile};
+use super::module::{Bound, SIDE_TOOLS, compile};
 use super::{LOCAL, PUBLISHED};
 use crate::build_env::BuildEnv;
-use crate::child::{Background, cannot_start};
+use crate::child::cannot_start;
 use crate::error::{Result, TaskError, cannot};
 use crate::files::{lock, read_text, write};
 use std::path::{Path, PathBuf};
@@ -68,11 +68,6 @@ fn trunk_folder(variable: &str) -> Result<PathBuf> {
 fn trunk_profile() -> &'static str {
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     if is_release { PUBLISHED } else { LOCAL }
-}
-
-/// Starts compiling the module on the cores that other work leaves idle.
-pub fn start(build_env: &BuildEnv, profile: &str) -> Result<Background> {
-    Background::start(&mut compilation(build_env.low_priority_cargo(), profile, &[SIDE_TOOLS]))
 }
 
 /// Adds the compiled module to the page in `dist`, or else the reason why there is none.

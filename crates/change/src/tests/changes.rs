@@ -4,7 +4,7 @@ use super::{changed, failure, search_briefly};
 use crate::search::{FULL_BUDGET, search_within};
 use crate::{FIGURE_2, Failure, Property, SUGGESTIONS, Suggestion, script_of_link};
 use expect_test::expect_file;
-use test_effort::effort;
+use test_effort::{effort, on_all_cores};
 
 /// Each harmful suggestion with its first failure, the servers, and the most steps that it may
 /// take.
@@ -81,13 +81,13 @@ fn combined(first: &Suggestion, second: &Suggestion) -> String {
 
 /// No suggestion cures another. A small run takes every seventh pair.
 #[test]
-fn a_pair_of_suggestions_fails_if_either_does() {
+fn a_pair_of_suggestions_fails_if_either_does_exhaustively() {
     let is_harmful =
         |suggestion: &Suggestion| HARMFUL.iter().any(|(name, ..)| *name == suggestion.name);
     let pairs = SUGGESTIONS.iter().enumerate().flat_map(|(position, first)| {
         SUGGESTIONS[position + 1..].iter().map(move |second| (first, second))
     });
-    for (first, second) in pairs.step_by(effort(7, 1)) {
+    on_all_cores(pairs.step_by(effort(7, 1)), |(first, second)| {
         let names = format!("{} and {}", first.name, second.name);
         let script = combined(first, second);
         assert!(script != first.script() && script != second.script(), "{names} don’t combine");
@@ -96,7 +96,7 @@ fn a_pair_of_suggestions_fails_if_either_does() {
         let budget = if must_fail { FULL_BUDGET } else { effort(FULL_BUDGET / 10, FULL_BUDGET) };
         let report = search_within(&script, 0, budget, &mut |_| {}).unwrap();
         assert_eq!(report.failure.is_some(), must_fail, "{names}: {}", report.headline());
-    }
+    });
 }
 
 #[test]

@@ -4,6 +4,7 @@
 use super::{search, search_briefly};
 use crate::FIGURE_2;
 use std::collections::BTreeMap;
+use test_effort::on_all_cores;
 
 /// Text and its replacement.
 const MUTATIONS: [(&str, &str); 21] = [
@@ -63,22 +64,22 @@ fn every_mutant_is_accused_or_listed() {
         .lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'));
     let mut listed: BTreeMap<_, _> = rows.map(|row| row.split_once(" | ").unwrap()).collect();
-    let mut wrong = Vec::new();
     let mutants = mutants();
-    for (name, script) in &mutants {
-        let reason = listed.remove(name.as_str());
+    let cases = mutants.iter().map(|(name, script)| (name, script, listed.remove(name.as_str())));
+    let complaints = on_all_cores(cases, |(name, script, reason)| {
         let result = if reason.is_some() { search_briefly(script) } else { search(script) };
         let is_mistake = reason.is_some_and(|reason| reason.starts_with("Mistake:"));
         match (result.map(|report| report.failure), reason) {
-            (Ok(Some(_)), None) => {}
-            (Ok(None), Some(_)) if !is_mistake => {}
-            (Err(_), _) if is_mistake => {}
+            (Ok(Some(_)), None) => None,
+            (Ok(None), Some(_)) if !is_mistake => None,
+            (Err(_), _) if is_mistake => None,
             (result, _) => {
                 let evidence = result.map(|found| found.map(|failure| failure.evidence));
-                wrong.push(format!("{name}: {evidence:?}"));
+                Some(format!("{name}: {evidence:?}"))
             }
         }
-    }
+    });
+    let wrong: Vec<String> = complaints.into_iter().flatten().collect();
     assert!(mutants.len() > 140, "only {} mutants", mutants.len());
     assert!(wrong.is_empty() && listed.is_empty(), "{wrong:#?}, and no such mutants: {listed:?}");
 }

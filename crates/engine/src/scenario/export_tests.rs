@@ -129,7 +129,7 @@ fn an_export_warns_if_the_disks_were_not_empty() {
 }
 
 #[test]
-fn a_run_with_contradictory_timestamps_cannot_be_exported() {
+fn a_run_with_contradictory_timestamps_cannot_be_exported_exhaustively() {
     let simulation = Simulation::new(Config::default(), 1, Disks::default()).unwrap();
     let mut run = simulation.to_run();
     // With the latest time, the export has to take all of the million steps below.

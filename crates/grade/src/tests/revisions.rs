@@ -65,7 +65,7 @@ fn verdict_in(lesson: &PreparedLesson, solution: &Submission) -> Verdict {
 }
 
 #[test]
-fn generated_solutions_of_every_revision_keep_their_verdicts() {
+fn generated_solutions_of_every_revision_keep_their_verdicts_exhaustively() {
     let requests = ["Alice: balance", "Alice: transfer Bob 10"];
     let pauses_ms: &[u64] = effort(&[300], &[0, 40, 300, 700]);
     let mut rescued = 0;

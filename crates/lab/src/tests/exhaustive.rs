@@ -34,7 +34,7 @@ fn check_occurrence(servers: usize, terms: u8, longest: usize) {
 }
 
 #[test]
-fn all_small_logs_get_the_right_verdict() {
+fn all_small_logs_get_the_right_verdict_exhaustively() {
     let limits = effort(
         vec![(1, 4, 3), (2, 4, 3), (3, 3, 2)],
         vec![(1, 4, 3), (2, 4, 3), (3, 4, 3), (3, 5, 2), (4, 4, 2), (5, 3, 2)],

@@ -29,7 +29,7 @@ fn completions(part: &State, states: &BTreeSet<State>) -> Vec<Logs> {
 }
 
 #[test]
-fn an_answer_about_a_part_holds_in_every_cluster_that_contains_it() {
+fn an_answer_about_a_part_holds_in_every_cluster_that_contains_it_exhaustively() {
     let mut verdicts = BTreeSet::new();
     let limits = effort(
         vec![(3, 1, 3, 2), (3, 2, 3, 2)],

@@ -30,7 +30,7 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use recording::Recording;
 use std::cell::RefCell;
-use test_effort::effort;
+use test_effort::{effort, on_all_cores};
 
 /// The number of runs in which every common kind of fact is stated.
 const FULL_RUNS: u64 = 256;
@@ -62,6 +62,20 @@ struct Report {
     errors: Map<&'static str, (u64, String)>,
 }
 
+impl Report {
+    fn merge(mut self, later: Self) -> Self {
+        self.moments += later.moments;
+        self.questions += later.questions;
+        for (kind, count) in later.facts {
+            *self.facts.entry(kind).or_default() += count;
+        }
+        for (kind, (count, first)) in later.errors {
+            self.errors.entry(kind).or_insert_with(|| (0, first)).0 += count;
+        }
+        self
+    }
+}
+
 #[test]
 fn every_stated_fact_is_true() {
     let seeds = std::env::var("WHY_SEEDS").map_or(0..effort(8, FULL_RUNS), |text| {
@@ -69,9 +83,8 @@ fn every_stated_fact_is_true() {
         first.parse().expect("a seed")..end.parse().expect("a seed")
     });
     let is_full = seeds.end.saturating_sub(seeds.start) >= FULL_RUNS;
-    let report = RefCell::new(Report::default());
-    seeds.for_each(|seed| check_run(seed, &report));
-    let Report { moments, questions, facts, errors } = report.into_inner();
+    let Report { moments, questions, facts, errors } =
+        on_all_cores(seeds, check_run).into_iter().fold(Report::default(), Report::merge);
     let total: u64 = facts.values().sum();
     println!("{moments} moments, {questions} questions, {total} facts: {facts:#?}");
     let errors: Vec<String> =
@@ -112,7 +125,8 @@ fn rules(seed: u64) -> Rules {
 }
 
 /// Replays the swarm run of a seed turn by turn, recording each, and asks questions after some.
-fn check_run(seed: u64, report: &RefCell<Report>) {
+fn check_run(seed: u64) -> Report {
+    let report = RefCell::new(Report::default());
     let run = swarm::sample(seed, rules(seed));
     let mut rng = stream(seed, "questions");
     let pace = u32::try_from(run.steps).expect("a swarm run is short") / MOMENTS + 1;
@@ -133,10 +147,10 @@ fn check_run(seed: u64, report: &RefCell<Report>) {
             let world = replay.simulation().world();
             let trace = replay.simulation().trace();
             let truth = GroundTruth { recording: &recording, world, trace };
-            check_moment(&truth, &mut rng, report);
+            check_moment(&truth, &mut rng, &report);
         }
         if is_over {
-            return;
+            return report.into_inner();
         }
     }
 }

@@ -15,6 +15,10 @@ pub const MACOS: &str = "aarch64-apple-darwin";
 /// The generator of the page's JavaScript glue, which is outside the workspace.
 const BINDGEN_MANIFEST: &str = "xtask/bindgen/Cargo.toml";
 
+/// The arguments with which Clippy and rustdoc read the same dependencies, and so compile them once.
+/// `--all-targets` would skip the program `pictures` without its feature.
+const WORKSPACE: [&str; 3] = ["--workspace", "--features", "e2e/pictures"];
+
 pub fn fmt(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))?;
     run(build_env.cargo().args(["fmt", "--check", "--manifest-path", BINDGEN_MANIFEST]))
@@ -29,18 +33,15 @@ pub fn shell(Context { build_env, .. }: &mut Context) -> Result<()> {
 }
 
 pub fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
-    deny_warnings(lint(build_env).args(["--workspace", "--all-targets"]))?;
+    deny_warnings(lint(build_env).args(WORKSPACE).arg("--all-targets"))?;
     // Naming a test keeps the features of the first command, so only the program is read again.
     let mut with_page = lint(build_env);
-    with_page.args(["--workspace", "--bin", "raftbank", "--test", "e2e"]);
+    with_page.args(WORKSPACE).args(["--bin", "raftbank", "--test", "e2e"]);
     add_page(build_env, &mut with_page)?;
     deny_warnings(&mut with_page)
 }
 
 pub fn clippy_glue(Context { build_env, .. }: &mut Context) -> Result<()> {
-    // `--all-targets` skips a program whose feature is off.
-    let pictures = ["--package", "e2e", "--features", "pictures", "--bin", "pictures"];
-    deny_warnings(lint(build_env).args(pictures))?;
     let mut cargo = lint(build_env);
     cargo.args(["--manifest-path", BINDGEN_MANIFEST, "--target-dir"]).arg(&build_env.target);
     deny_warnings(&mut cargo)?;
@@ -80,7 +81,9 @@ pub fn macos(Context { build_env, .. }: &mut Context) -> Result<()> {
 
 pub fn docs(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = build_env.cargo();
-    cargo.args(["doc", "--quiet", "--workspace", "--lib", "--no-deps", "--document-private-items"]);
+    cargo.args(["doc", "--quiet", "--no-deps", "--document-private-items"]).args(WORKSPACE);
+    // Naming an example adds the features that the tests ask for.
+    cargo.args(["--lib", "--example", "three_servers"]);
     // These docs are for contributors, so they may link to private modules.
     run(cargo.env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links"))
 }

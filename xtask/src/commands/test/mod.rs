@@ -10,7 +10,6 @@ mod native;
 mod newcomer;
 mod outcome;
 mod plan;
-mod sized_tests;
 pub mod steps;
 #[cfg(unix)]
 mod undeclared;
@@ -19,10 +18,12 @@ use super::args::TestOptions;
 use super::prerequisites;
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
+use crate::page::PUBLISHED;
+use crate::page::module::{self, PAGE, SIDE_TOOLS};
 use crate::test_counts::TestCounts;
 use crate::tools::{Need, WASM, has_target};
 use outcome::Outcome;
-use plan::{Plan, Size};
+use plan::Plan;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Instant;
@@ -33,8 +34,7 @@ pub use newcomer::weigh;
 /// All that one step may use.
 pub struct Context {
     build_env: BuildEnv,
-    size: Size,
-    needs: Vec<Need>,
+    needs: &'static [Need],
     /// The earlier steps whose results this one has declared.
     after: &'static [&'static str],
     test_counts: TestCounts,
@@ -64,18 +64,17 @@ struct Toolbox {
 
 impl Toolbox {
     /// Installs a step's tools, and returns a context that has no others.
-    fn context_for(&mut self, step: &Step, size: Size) -> Result<Context> {
-        let needs: Vec<_> = step.needs(size).collect();
-        let mut new_needs = needs.clone();
+    fn context_for(&mut self, step: &Step) -> Result<Context> {
+        let mut new_needs = step.needs.to_vec();
         new_needs.retain(|need| !self.provided.contains(need));
         prerequisites::provide(&mut self.build_env, &new_needs)?;
         self.provided.extend(new_needs);
 
         let build_env = self.build_env.clone();
         #[cfg(unix)]
-        let build_env = undeclared::hide(build_env, step.name, &needs)?;
+        let build_env = undeclared::hide(build_env, step.name, step.needs)?;
         let test_counts = TestCounts::default();
-        Ok(Context { build_env, size, needs, after: step.after, test_counts })
+        Ok(Context { build_env, needs: step.needs, after: step.after, test_counts })
     }
 }
 
@@ -87,6 +86,12 @@ pub fn test(build_env: BuildEnv, options: &TestOptions) -> Result<()> {
     let plan = Plan::of(options, has_wasm);
     // Ask the user before anything slow.
     prerequisites::offer(&build_env, &plan.needs(), options.yes)?;
+
+    // The published page compiles on the cores that earlier steps leave idle. Its step then waits for
+    // cargo's lock, and reports any error. Windows has no `nice`, which keeps the tests undisturbed.
+    let has_head_start = cfg!(unix) && plan.steps.iter().skip(1).any(|step| step.name == "build");
+    let start = || module::start(&build_env, PUBLISHED, &[PAGE, SIDE_TOOLS]);
+    let _compilation = has_head_start.then(start).transpose()?;
     run_plan(build_env, &plan)
 }
 
@@ -102,9 +107,7 @@ fn run_plan(build_env: BuildEnv, plan: &Plan) -> Result<()> {
         let outcome = (outcomes.iter())
             .filter(|(name, _)| step.after.contains(name))
             .find_map(|(name, outcome)| outcome.of_dependent(name))
-            .unwrap_or_else(|| {
-                run_step(step, toolbox.context_for(step, plan.size), &mut test_counts)
-            });
+            .unwrap_or_else(|| run_step(step, toolbox.context_for(step), &mut test_counts));
         let line = format!("{:<14}{:>7.1} s  {outcome}", step.name, start.elapsed().as_secs_f64());
         println!("== {line}");
         summary += &format!("{line}\n");
@@ -120,7 +123,7 @@ fn run_plan(build_env: BuildEnv, plan: &Plan) -> Result<()> {
     }
     let failed = outcomes.iter().filter(|(_, outcome)| outcome.is_failure());
     let failed: Vec<_> = failed.map(|(name, _)| *name).collect();
-    if failed.is_empty() { Ok(()) } else { Err(TaskError::StepsFailed(plan.repeating(&failed))) }
+    if failed.is_empty() { Ok(()) } else { Err(TaskError::StepsFailed(failed)) }
 }
 
 /// Runs a step, unless its tools could not be had, and adds its tests to `total`.
@@ -158,7 +161,7 @@ mod tests {
             HAS_RUN.store(true, Ordering::SeqCst);
             Ok(())
         });
-        let plan = Plan { steps: vec![first, &DEPENDENT, &INDEPENDENT], size: Size::Small };
+        let plan = Plan { steps: vec![first, &DEPENDENT, &INDEPENDENT] };
         let result = run_plan(BuildEnv::open().unwrap(), &plan);
         assert!(HAS_RUN.load(Ordering::SeqCst));
         result
@@ -182,16 +185,22 @@ mod tests {
         const UNDECLARED: Step = Step::new(Default, "undeclared", "", use_node);
         on_bare_machine(&[], || {
             install_stand_in("node", "v20.0.0");
-            let plan = Plan { steps: vec![&DECLARED, &UNDECLARED], size: Size::Small };
+            let plan = Plan { steps: vec![&DECLARED, &UNDECLARED] };
             let error = run_plan(BuildEnv::open().unwrap(), &plan).unwrap_err().to_string();
             assert!(error.ends_with("test --only undeclared"), "{error}");
         });
     }
 
+    const NEEDS_HISTORY: Step =
+        Step::new(Default, "first", "", |context| require_commit(&context.build_env, BASELINE));
+
     #[test]
     fn without_the_history_only_the_steps_that_need_it_are_lost() {
-        const FIRST: Step =
-            Step::new(Default, "first", "", |context| require_commit(&context.build_env, BASELINE));
-        on_bare_machine(&[], || assert!(run_after(&FIRST).is_ok()));
+        on_bare_machine(&[("CI", "")], || assert!(run_after(&NEEDS_HISTORY).is_ok()));
+    }
+
+    #[test]
+    fn in_ci_a_missing_history_is_a_failure() {
+        on_bare_machine(&[("CI", "true")], || assert!(run_after(&NEEDS_HISTORY).is_err()));
     }
 }

@@ -1,9 +1,7 @@
 //! The steps of `cargo xtask test` that need no browser. The table in `steps.rs` describes each.
 
 use super::Context;
-use super::plan::Size;
-use super::sized_tests::SizedTests;
-use crate::child::{output, run, run_counting};
+use crate::child::{run, run_counting};
 use crate::commands::programs;
 use crate::error::Result;
 use std::env;
@@ -28,12 +26,35 @@ const LONG_TESTS: [&str; 4] = [
     "unchanged_raft_passes_ten_million_steps",
 ];
 
+/// The end of the names of the tests that enumerate their cases, and take only a sample at the small size.
+const EXHAUSTIVE: &str = "_exhaustively";
+
+const FULL_SIZE: (&str, &str) = ("RAFTBANK_EFFORT", "full");
+
 pub fn tests(context: &mut Context) -> Result<()> {
-    run_sized(context, "native", &["--tests"], &Vec::from_iter(skipping(&TESTER_TESTS)))
+    run_counting(&mut native_tests(context), &mut context.test_counts)
+}
+
+/// Runs the ignored tests, which are slow or need other programs.
+pub fn slow_tests(context: &mut Context) -> Result<()> {
+    run_counting(native_tests(context).arg("--ignored"), &mut context.test_counts)
+}
+
+pub fn enumerations(context: &mut Context) -> Result<()> {
+    run_counting(native_tests(context).arg(EXHAUSTIVE).envs([FULL_SIZE]), &mut context.test_counts)
+}
+
+pub fn full_size(context: &mut Context) -> Result<()> {
+    let mut cargo = native_tests(context);
+    run_counting(cargo.args(["--skip", EXHAUSTIVE]).envs([FULL_SIZE]), &mut context.test_counts)
 }
 
 pub fn tester(context: &mut Context) -> Result<()> {
-    run_sized(context, "tester", &["--test", "integration", "--test", "real_time"], &TESTER_TESTS)
+    run_counting(&mut tester_tests(context), &mut context.test_counts)
+}
+
+pub fn tester_with_nodes(context: &mut Context) -> Result<()> {
+    run_counting(tester_tests(context).arg("--ignored"), &mut context.test_counts)
 }
 
 pub fn doctests(context: &mut Context) -> Result<()> {
@@ -49,9 +70,7 @@ pub fn long_tests(context: &mut Context) -> Result<()> {
 pub fn new_cases(context: &mut Context) -> Result<()> {
     let seed = env::var("RAFTBANK_CASES_SEED").unwrap_or_else(|_| new_seed().to_string());
     println!("To repeat these cases: RAFTBANK_CASES_SEED={seed} cargo xtask test --only new-cases");
-    let mut cargo = cargo_test(context, &["--tests"]);
-    cargo.args(skipping(&TESTER_TESTS)).env("PROPTEST_RNG_SEED", seed);
-    run_counting(&mut cargo, &mut context.test_counts)
+    run_counting(native_tests(context).env("PROPTEST_RNG_SEED", seed), &mut context.test_counts)
 }
 
 /// Returns `cargo test` for these targets of the workspace, ready for the test programs' arguments.
@@ -61,28 +80,16 @@ fn cargo_test(context: &Context, targets: &[&str]) -> Command {
     cargo
 }
 
-/// Runs a step's tests, which `filters` select in `targets`, at the size of the command.
-fn run_sized(context: &mut Context, step: &str, targets: &[&str], filters: &[&str]) -> Result<()> {
-    let sized_tests = SizedTests::of(&context.build_env, step);
-    let mut cargo = cargo_test(context, targets);
-    cargo.args(filters).args(skipping(&LONG_TESTS));
-    match context.size {
-        Size::Small => {
-            let counts = &mut context.test_counts;
-            return sized_tests.record(&mut cargo, |cargo| run_counting(cargo, counts));
-        }
-        Size::Full => {}
-        Size::Rest => {
-            let sized = sized_tests.read()?;
-            let ignored = output(cargo.args(["--list", "--ignored"]))?;
-            let ignored = ignored.lines().filter_map(|line| line.strip_suffix(": test"));
-            cargo = cargo_test(context, targets);
-            cargo.arg("--exact").args(sized).args(ignored);
-        }
-    }
-    // The ignored tests are slow, or need other programs.
-    cargo.env("RAFTBANK_EFFORT", "full").arg("--include-ignored");
-    run_counting(&mut cargo, &mut context.test_counts)
+fn native_tests(context: &Context) -> Command {
+    let mut cargo = cargo_test(context, &["--tests"]);
+    cargo.args(skipping(&TESTER_TESTS)).args(skipping(&LONG_TESTS));
+    cargo
+}
+
+fn tester_tests(context: &Context) -> Command {
+    let mut cargo = cargo_test(context, &["--test", "integration", "--test", "real_time"]);
+    cargo.args(TESTER_TESTS).args(skipping(&LONG_TESTS));
+    cargo
 }
 
 fn skipping<'a>(names: &'a [&str]) -> impl Iterator<Item = &'a str> {
@@ -90,12 +97,11 @@ fn skipping<'a>(names: &'a [&str]) -> impl Iterator<Item = &'a str> {
 }
 
 pub fn swarm(context: &mut Context) -> Result<()> {
-    let seeds = match context.size {
-        Size::Small => "0..200",
-        Size::Full => "0..500",
-        Size::Rest => "200..500",
-    };
-    run_swarm(context, seeds)
+    run_swarm(context, "0..200")
+}
+
+pub fn more_seeds(context: &mut Context) -> Result<()> {
+    run_swarm(context, "200..500")
 }
 
 pub fn new_seeds(context: &mut Context) -> Result<()> {

@@ -1,5 +1,6 @@
 //! The outcome of a step of the test command, and its effect on that command.
 
+use crate::consent::is_ci;
 use crate::error::{Result, TaskError};
 use std::fmt;
 
@@ -21,7 +22,8 @@ impl Outcome {
         match result {
             Ok(()) => Self::Passed,
             Err(TaskError::MissingPrograms(advice)) => Self::MissingPrograms(advice),
-            Err(TaskError::NoHistory(_)) => Self::NoHistory,
+            // In CI, nobody would read that the step has not run.
+            Err(TaskError::NoHistory(_)) if !is_ci() => Self::NoHistory,
             Err(reason) => Self::Failed(reason.to_string()),
         }
     }

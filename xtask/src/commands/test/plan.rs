@@ -10,19 +10,9 @@ const QUICK: [&str; 4] = ["fmt", "clippy", "native", "tester"];
 /// The step that `--quick` adds if Rust has the page's target. Only it compiles the components.
 const QUICK_WITH_WASM: &str = "clippy-wasm";
 
-/// The size at which the slow tests run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Size {
-    Small,
-    Full,
-    /// Full size, but without the tests that are the same at both sizes.
-    Rest,
-}
-
 /// The steps of one test command, in the order in which they run.
 pub struct Plan {
     pub steps: Vec<&'static Step>,
-    pub size: Size,
 }
 
 impl Plan {
@@ -33,8 +23,8 @@ impl Plan {
                 QUICK.contains(&step.name) || has_wasm && step.name == QUICK_WITH_WASM
             }
             _ if !options.only.is_empty() => options.only.iter().any(|name| name == step.name),
-            Tier::Default if options.rest => step.has_full_size(),
-            Tier::Default => !options.explore && !options.release,
+            Tier::Lints => options.lints || options.all,
+            Tier::Default => !(options.lints || options.rest || options.explore || options.release),
             Tier::Release => options.release,
             Tier::All => options.all,
             Tier::Explore => options.explore,
@@ -46,23 +36,12 @@ impl Plan {
                 steps.insert(0, step);
             }
         }
-        let size = match options {
-            TestOptions { rest: true, .. } => Size::Rest,
-            TestOptions { all: true, .. } => Size::Full,
-            _ => Size::Small,
-        };
-        Self { steps, size }
+        Self { steps }
     }
 
     /// Returns the prerequisites of all steps.
     pub fn needs(&self) -> Vec<Need> {
-        self.steps.iter().flat_map(|step| step.needs(self.size)).collect()
-    }
-
-    /// Returns the command that repeats these steps at the same size.
-    pub fn repeating(&self, names: &[&str]) -> String {
-        let size = if self.size == Size::Small { "" } else { " --all" };
-        format!("cargo xtask test{size} --only {}", names.join(" --only "))
+        self.steps.iter().flat_map(|step| step.needs).copied().collect()
     }
 }
 
@@ -103,7 +82,7 @@ mod tests {
     fn the_quick_steps_check_the_components_if_their_target_is_installed() {
         let steps = Plan::of(&options("cargo xtask test --quick"), true).steps;
         let names = Vec::from_iter(steps.iter().map(|step| step.name));
-        assert_eq!(names, ["fmt", "clippy", "native", "tester", "clippy-wasm"]);
+        assert_eq!(names, ["fmt", "clippy", "clippy-wasm", "native", "tester"]);
     }
 
     #[test]
@@ -118,11 +97,17 @@ mod tests {
     }
 
     #[test]
-    fn the_rest_leaves_out_the_default_steps_that_have_one_size() {
+    fn the_lints_come_first() {
+        let lints = names("cargo xtask test --lints");
+        assert!(lints.contains(&"fmt") && names("cargo xtask test --all").starts_with(&lints));
+    }
+
+    #[test]
+    fn the_rest_leaves_out_the_default_steps() {
         let rest = names("cargo xtask test --all --rest");
         let mut left_out = names("cargo xtask test --all");
         left_out.retain(|name| !rest.contains(name));
-        assert_eq!(left_out, ["page", "mission", "browser"]);
+        assert_eq!(left_out, ["swarm", "native", "tester", "page", "mission", "browser"]);
     }
 
     #[test]
@@ -132,12 +117,5 @@ mod tests {
             let planned = names(&format!("cargo xtask test --only {}", step.name));
             assert!(step.after.iter().all(|name| planned.contains(name)), "{}", step.name);
         }
-    }
-
-    #[test]
-    fn the_last_line_repeats_the_failed_steps_at_the_same_size() {
-        let line = plan("cargo xtask test --all").repeating(&["fmt", "native"]);
-        assert_eq!(names(&line), ["fmt", "native"]);
-        assert_eq!(plan(&line).size, Size::Full);
     }
 }

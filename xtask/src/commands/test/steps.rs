@@ -1,23 +1,24 @@
 //! The table of the steps of `cargo xtask test`.
 
 use super::lints::{MACOS, WINDOWS};
-use super::plan::Size;
 use super::{Context, browsers, lints, native, newcomer};
 use crate::browser::Browser;
 use crate::commands::semver;
 use crate::error::Result;
 use crate::tools::Need::{AnyBrowser, Chromium, Components, Fonts, Languages, Node, Npm, Target};
 use crate::tools::{Need, WASM};
-use Tier::{All, Default, Explore, Release};
+use Tier::{All, Default, Explore, Lints, Release};
 
 /// The command that runs a step.
 #[derive(Clone, Copy)]
 pub enum Tier {
+    /// `--lints`, and `--all`: the checks that run no code. A later Rust may fail them.
+    Lints,
     /// The plain command, and `--all`. It needs Rust and one browser, and passes on any later Rust.
     Default,
     /// `--all`: the other checks that every change must pass.
     All,
-    /// `--release`: the checks that need the optimised archive or an earlier release.
+    /// `--release`: the random tests at full size, other systems, the archive and earlier releases.
     Release,
     /// `--explore`: checks whose result depends on luck or on real time, and long measurements.
     Explore,
@@ -32,9 +33,7 @@ pub struct Step {
     pub tier: Tier,
     /// The earlier steps whose results this one uses.
     pub after: &'static [&'static str],
-    needs: &'static [Need],
-    /// The further prerequisites at full size, if the step has two sizes.
-    needs_when_full: Option<&'static [Need]>,
+    pub needs: &'static [Need],
     pub run: fn(&mut Context) -> Result<()>,
 }
 
@@ -45,7 +44,7 @@ impl Step {
         about: &'static str,
         run: fn(&mut Context) -> Result<()>,
     ) -> Self {
-        Self { name, about, tier, after: &[], needs: &[], needs_when_full: None, run }
+        Self { name, about, tier, after: &[], needs: &[], run }
     }
 
     pub const fn after(self, after: &'static [&'static str]) -> Self {
@@ -55,33 +54,24 @@ impl Step {
     pub const fn with(self, needs: &'static [Need]) -> Self {
         Self { needs, ..self }
     }
-
-    const fn larger_with(self, needs: &'static [Need]) -> Self {
-        Self { needs_when_full: Some(needs), ..self }
-    }
-
-    pub fn has_full_size(&self) -> bool {
-        self.needs_when_full.is_some()
-    }
-
-    pub fn needs(&self, size: Size) -> impl Iterator<Item = Need> {
-        let further = self.needs_when_full.filter(|_| size != Size::Small).unwrap_or_default();
-        self.needs.iter().chain(further).copied()
-    }
 }
 
 /// All steps, in the order in which they run: the cheap ones first.
 #[rustfmt::skip]
 pub const STEPS: &[Step] = &[
-    Step::new(All, "fmt", "the formatting is rustfmt's", lints::fmt).with(&[Components]),
-    Step::new(All, "scripts", "the page's JavaScript passes ESLint and TypeScript", lints::scripts).with(&[Npm]),
-    Step::new(All, "shell", "our part of Bash's completions passes ShellCheck", lints::shell).with(&[Need::ShellCheck]),
-    Step::new(All, "clippy", "no warning natively", lints::clippy).with(&[Components]),
+    Step::new(Lints, "fmt", "the formatting is rustfmt's", lints::fmt).with(&[Components]),
+    Step::new(Lints, "scripts", "the page's JavaScript passes ESLint and TypeScript", lints::scripts).with(&[Npm]),
+    Step::new(Lints, "shell", "our part of Bash's completions passes ShellCheck", lints::shell).with(&[Need::ShellCheck]),
+    Step::new(Lints, "clippy", "no warning natively", lints::clippy).with(&[Components]),
+    Step::new(Lints, "clippy-glue", "no warning in the generator of the JavaScript glue", lints::clippy_glue)
+        .with(&[Components]),
+    Step::new(Lints, "clippy-wasm", "no warning in what the browser runs", lints::clippy_wasm)
+        .with(&[Components, Target(WASM)]),
+    Step::new(Lints, "docs", "the documentation builds, and its links resolve", lints::docs),
 
-    Step::new(Default, "swarm", "random runs with faults, from fixed seeds", native::swarm).larger_with(&[]),
-    Step::new(Default, "native", "the tests that need no browser", native::tests).larger_with(&[Languages, Need::Curl]),
-    Step::new(Default, "tester", "the tests of `raftbank test`, which have real time limits", native::tester)
-        .larger_with(&[Node, Languages]),
+    Step::new(Default, "swarm", "random runs with faults, from fixed seeds", native::swarm),
+    Step::new(Default, "native", "the tests that need no browser", native::tests),
+    Step::new(Default, "tester", "the tests of `raftbank test`, which have real time limits", native::tester),
     Step::new(Default, "harness", "the program that drives browsers builds", browsers::harness),
     Step::new(Default, "page", "the page that `cargo xtask serve` builds", browsers::local_page)
         .with(&[Target(WASM), Need::TestRunner]),
@@ -90,6 +80,10 @@ pub const STEPS: &[Step] = &[
     Step::new(Default, "browser", "the wasm-bindgen tests, inside a browser", browsers::wasm_tests)
         .with(&[Target(WASM), AnyBrowser, Need::TestRunner]),
 
+    Step::new(All, "more-seeds", "300 more runs with faults", native::more_seeds),
+    Step::new(All, "slow", "the native tests that are slow, or need other programs", native::slow_tests).with(&[Languages, Need::Curl]),
+    Step::new(All, "enumerations", "the native tests that enumerate their cases try every one", native::enumerations),
+    Step::new(All, "tester-nodes", "`raftbank test` runs nodes in JavaScript, Python and Go", native::tester_with_nodes).with(&[Node, Languages]),
     Step::new(All, "deep", "a short deep search, from fixed seeds", native::deep),
     Step::new(All, "doctests", "the examples in the documentation", native::doctests),
     #[cfg(unix)]
@@ -97,13 +91,6 @@ pub const STEPS: &[Step] = &[
     #[cfg(target_os = "linux")]
     Step::new(All, "incidents", "the log reader is right about recorded incidents, and a live one", native::incidents)
         .with(&[Need::Etcd]),
-    Step::new(All, "clippy-glue", "no warning in the generator of the JavaScript glue", lints::clippy_glue)
-        .with(&[Components]),
-    Step::new(All, "clippy-wasm", "no warning in what the browser runs", lints::clippy_wasm)
-        .with(&[Components, Target(WASM)]),
-    Step::new(All, "windows", "no warning for Windows", lints::windows).with(&[Components, Target(WINDOWS)]),
-    Step::new(All, "macos", "the program and xtask pass type checking for macOS", lints::macos).with(&[Target(MACOS)]),
-    Step::new(All, "docs", "the documentation builds, and its links resolve", lints::docs),
 
     Step::new(All, "xtask-serve", "`cargo xtask serve` works with only Rust and an empty tool cache", newcomer::serve)
         .after(&["harness"]).with(&[AnyBrowser]),
@@ -121,6 +108,9 @@ pub const STEPS: &[Step] = &[
     Step::new(All, "e2e", "the published page, used as a person would", |context| browsers::published(context, Browser::Chromium))
         .after(&["harness", "build"]).with(&[Chromium, Fonts, Npm]),
 
+    Step::new(Release, "full-size", "the random tests pass with all their seeds and cases", native::full_size),
+    Step::new(Release, "windows", "no warning for Windows", lints::windows).with(&[Components, Target(WINDOWS)]),
+    Step::new(Release, "macos", "the program and xtask pass type checking for macOS", lints::macos).with(&[Target(MACOS)]),
     Step::new(Release, "dist", "`cargo xtask dist` works with only Rust and an empty tool cache", newcomer::dist),
     Step::new(Release, "serve", "the archive's program serves the page from another folder", browsers::program)
         .after(&["harness", "build", "dist"]).with(&[Chromium, Fonts, Npm]),

@@ -129,7 +129,7 @@ fn repairs_find_each_harmful_change() {
 }
 
 #[test]
-fn repairs_accuse_no_safe_change() {
+fn repairs_accuse_no_safe_change_exhaustively() {
     for (name, replacements) in SAFE.into_iter().take(effort(1, SAFE.len())) {
         assert_eq!(repairs_fail(replacements), [false, false], "{name}");
     }

@@ -17,7 +17,7 @@ use raftbank_sim::sim::{Action, Simulation, World, swarm};
 use raftbank_sim::trace::{EventId, MessageId, Trace};
 use raftbank_why::Question;
 use rand::RngExt;
-use test_effort::effort;
+use test_effort::{effort, on_all_cores};
 
 /// Approximate number of moments per run.
 const MOMENTS: u64 = 12;
@@ -27,31 +27,8 @@ const WORDS: usize = 20;
 
 #[test]
 fn statements_are_true_and_offered_actions_are_accepted() {
-    let mut kinds = Set::new();
-    for seed in 0..effort(2, 20) {
-        let run = swarm::sample(seed, Rules::ALL_ON);
-        let pace = (run.steps / MOMENTS).max(1);
-        let mut rng = stream(seed, "selections");
-        let mut replay = run.replay().expect("a run that was made can be replayed");
-        loop {
-            let is_over =
-                replay.advance(rng.random_range(1..=2 * pace)).expect("the replay advances");
-            let simulation = replay.simulation();
-            let mut tried = Vec::new();
-            for watch in everything(simulation.world()) {
-                let inspector =
-                    Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
-                kinds.insert(inspector.kind);
-                let wrong = wrong(simulation, &watch, &inspector, &mut tried);
-                let now = simulation.world().now();
-                let asked = (watch.look.selection, watch.why);
-                assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {inspector:#?}");
-            }
-            if is_over {
-                break;
-            }
-        }
-    }
+    let runs = on_all_cores(0..effort(2, 20), inspect_run);
+    let kinds: Set<&str> = runs.into_iter().flatten().collect();
     let all = [
         "Server",
         "Link",
@@ -66,6 +43,31 @@ fn statements_are_true_and_offered_actions_are_accepted() {
     assert!(kinds.iter().all(|kind| all.contains(kind)), "{kinds:?}");
     // A small sample may lack payments or balance checks.
     assert!(kinds.len() >= effort(all.len() - 2, all.len()), "{kinds:?}");
+}
+
+/// Inspects everything at random moments of a swarm run. Returns the kinds of things that occurred.
+fn inspect_run(seed: u64) -> Set<&'static str> {
+    let mut kinds = Set::new();
+    let run = swarm::sample(seed, Rules::ALL_ON);
+    let pace = (run.steps / MOMENTS).max(1);
+    let mut rng = stream(seed, "selections");
+    let mut replay = run.replay().expect("a run that was made can be replayed");
+    loop {
+        let is_over = replay.advance(rng.random_range(1..=2 * pace)).expect("the replay advances");
+        let simulation = replay.simulation();
+        let mut tried = Vec::new();
+        for watch in everything(simulation.world()) {
+            let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+            kinds.insert(inspector.kind);
+            let wrong = wrong(simulation, &watch, &inspector, &mut tried);
+            let now = simulation.world().now();
+            let asked = (watch.look.selection, watch.why);
+            assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {inspector:#?}");
+        }
+        if is_over {
+            return kinds;
+        }
+    }
 }
 
 /// Lists every possible selection and question, plus some that refer to nothing.

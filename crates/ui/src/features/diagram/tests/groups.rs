@@ -28,12 +28,12 @@ const FOLLOWER: f64 = 1.07;
 const GAP_MIN: f64 = 2.0;
 
 #[test]
-fn islands_on_a_phone() {
+fn islands_on_a_phone_exhaustively() {
     check_every_partition(Pane::new(390, 356), 7);
 }
 
 #[test]
-fn a_phone_keeps_its_disks_and_no_working_link_crosses_a_cut() {
+fn a_phone_keeps_its_disks_and_no_working_link_crosses_a_cut_exhaustively() {
     for servers in 3..=9 {
         let run = play(&format!("cluster servers={servers} leader=S1; crash S3"));
         let mut simulation = run.shown().clone();
@@ -65,22 +65,22 @@ fn a_phone_keeps_its_disks_and_no_working_link_crosses_a_cut() {
 }
 
 #[test]
-fn islands_on_a_tablet() {
+fn islands_on_a_tablet_exhaustively() {
     check_every_partition(Pane::new(820, 620), effort(6, 7));
 }
 
 #[test]
-fn islands_on_a_laptop() {
+fn islands_on_a_laptop_exhaustively() {
     check_every_partition(LAPTOP, 7);
 }
 
 #[test]
-fn islands_with_the_workspace_open() {
+fn islands_with_the_workspace_open_exhaustively() {
     check_every_partition(Pane::new(928, 296), effort(6, 7));
 }
 
 #[test]
-fn islands_on_a_projector() {
+fn islands_on_a_projector_exhaustively() {
     check_every_partition(Pane::new(1920, 800).for_projector(), effort(6, 7));
 }
 

@@ -33,7 +33,7 @@ fn moved(ring: &[usize]) -> usize {
 }
 
 #[test]
-fn as_few_servers_as_possible_change_places() {
+fn as_few_servers_as_possible_change_places_exhaustively() {
     for count in 1..=effort(7, 8) {
         let layout = roomy(count);
         let mut orders = permutations(count);

@@ -12,7 +12,6 @@ use raftbank_bank::base::{Index, Span};
 use raftbank_bank::disk::MemoryDisk;
 use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::history::Moment;
-use test_effort::effort;
 
 fn tour_text() -> &'static str {
     library::find(TOUR).expect("the tour exists").text()
@@ -171,7 +170,7 @@ impl Visit {
 
 #[test]
 fn each_step_waits_for_its_moves_however_long_the_visitor_reads() {
-    for reading in [Span::ZERO, Span::ms(70), Span::secs(effort(2, 30))] {
+    for reading in [Span::ZERO, Span::ms(70), Span::secs(30)] {
         let (mut visit, mut verbs, mut counts) = (Visit::at(0), Vec::new(), Vec::new());
         for step in 0..TASKS.len() {
             let shown = visit.narration();

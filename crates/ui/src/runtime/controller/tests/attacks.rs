@@ -92,7 +92,7 @@ fn each_step_takes_one_press_whatever_the_timing() {
 }
 
 #[test]
-fn other_banks_take_the_attacks_themselves() {
+fn other_banks_take_the_attacks_themselves_exhaustively() {
     let rules = signed(3).rules;
     let banks = [
         Config { rules: rules.without_extensions(), ..signed(4) },

@@ -14,7 +14,7 @@ mod visitor;
 use super::tab::{Tab, signed};
 use std::panic::catch_unwind;
 use tables::{FLOWS, Flow, INTERRUPTIONS};
-use test_effort::effort;
+use test_effort::{effort, on_all_cores};
 use visitor::{Move, Visitor};
 
 /// The distance between two cases of the sample. It shares no factor with the number of
@@ -39,35 +39,25 @@ fn every_flow_reaches_its_end_undisturbed() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-// The cases are in two tests, so that two cores share them.
 #[test]
-fn the_even_cases_survive_their_interruption() {
-    try_cases(0);
-}
-
-#[test]
-fn the_odd_cases_survive_their_interruption() {
-    try_cases(1);
-}
-
-fn try_cases(parity: usize) {
+fn every_case_survives_its_interruption_exhaustively() {
     let moments =
         FLOWS.iter().flat_map(|flow| (1..=flow.steps.len()).map(move |done| (flow, done)));
     let cases = moments
         .flat_map(|(flow, done)| INTERRUPTIONS.iter().map(move |other| (flow, done, *other)));
+    let results = on_all_cores(cases.step_by(effort(SAMPLE_STRIDE, 1)), |(flow, done, other)| {
+        let found = catch_unwind(|| interrupt(flow, done, other));
+        let found = found.unwrap_or_else(|_| Some(vec!["a panic".to_owned()]))?;
+        Some((format!("{}, after step {done}, {other}", flow.name), found))
+    });
     let mut faults = Vec::new();
     let mut played = 0;
-    for (flow, done, other) in cases.step_by(effort(SAMPLE_STRIDE, 1)).skip(parity).step_by(2) {
-        let found = catch_unwind(|| interrupt(flow, done, other));
-        let Some(found) = found.unwrap_or_else(|_| Some(vec!["a panic".to_owned()])) else {
-            continue;
-        };
+    for (case, found) in results.into_iter().flatten() {
         played += 1;
-        let case = format!("{}, after step {done}, {other}", flow.name);
         faults.extend(found.first().map(|fault| format!("{case}: {fault}")));
     }
     println!("{played} cases");
-    assert!(played > FLOWS.len(), "most interruptions are not on offer");
+    assert!(played > 2 * FLOWS.len(), "most interruptions are not on offer");
     assert!(faults.is_empty(), "{} of {played} cases:\n{}", faults.len(), faults.join("\n"));
 }
 
