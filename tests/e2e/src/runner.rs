@@ -132,8 +132,9 @@ fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
         session.run_for(WAIT_TIMEOUT, page.save_screenshot(test.name));
     }
 
-    // At the same origin, the next test would find this one's storage.
-    if result.is_ok() && is_new_origin {
+    // At the same origin, the next test would find this one's storage. WebKit starts quickly, and may
+    // not load the side tools reliably when it is reused.
+    if result.is_ok() && is_new_origin && browser != Browser::WebKit {
         session.release();
     } else {
         session.close();
