@@ -9,12 +9,14 @@ use fantoccini::key::Key;
 use raftbank_change::{FIGURE_2, script_of_link, search};
 use serde_json::json;
 
-/// Script that selects a text in the editor, so that typing replaces it.
+/// Script that selects a text in the editor, so that typing replaces it. Returns whether the text is
+/// there: the field is filled just after it appears.
 const SELECT: &str = "
     const field = document.querySelector('textarea');
     const start = field.value.indexOf(arguments[0]);
     field.focus();
-    field.setSelectionRange(start, start + arguments[0].length);";
+    field.setSelectionRange(start, start + arguments[0].length);
+    return start >= 0;";
 
 /// Script that searches on the page's own thread, and returns what a worker would post last.
 const SEARCH: &str = "
@@ -26,7 +28,8 @@ const SEARCH: &str = "
     })";
 
 async fn replace(page: &Page, old: &str, new: &str) {
-    page.run(SELECT, vec![json!(old)]).await;
+    let is_selected = async || page.run(SELECT, vec![json!(old)]).await == true;
+    page.wait_until(&format!("the editor has {old}"), is_selected).await;
     page.type_keys(new).await;
 }
 
