@@ -22,7 +22,7 @@ use raftbank::scenario::{
     prepare_lesson_exactly,
 };
 use raftbank::sim::{Action, Simulation, World};
-use test_effort::effort;
+use test_effort::{effort, on_all_cores};
 
 /// The number of moments after an action at which the search tries the next one.
 const MOMENTS: usize = 8;
@@ -42,23 +42,14 @@ fn last_run(entry: &Entry) -> Result<Playback, String> {
     Ok(lesson.last_run().clone())
 }
 
-/// Runs a check on every challenge, each in its own thread, and reports all failures together.
+/// Runs a check on every challenge, and reports all failures together.
 fn check_each(check: impl Fn(&'static Entry) -> Result<(), String> + Sync) {
-    let failures: Vec<String> = std::thread::scope(|scope| {
-        let wanted = std::env::var("CHALLENGE");
-        let is_wanted = |entry: &&Entry| {
-            wanted.as_ref().is_ok_and(|name| name == entry.name) || wanted.is_err()
-        };
-        let checks = Chapter::Challenges.lessons().filter(is_wanted).map(|entry| {
-            let check = &check;
-            scope.spawn(move || check(entry).err().map(|why| format!("{}: {why}", entry.name)))
-        });
-        let checks: Vec<_> = checks.collect();
-        checks
-            .into_iter()
-            .filter_map(|check| check.join().expect("the check does not panic"))
-            .collect()
+    let wanted = std::env::var("CHALLENGE").ok();
+    let is_wanted = |entry: &&Entry| wanted.as_ref().is_none_or(|name| name == entry.name);
+    let results = on_all_cores(Chapter::Challenges.lessons().filter(is_wanted), |entry| {
+        check(entry).map_err(|why| format!("{}: {why}", entry.name))
     });
+    let failures: Vec<String> = results.into_iter().filter_map(Result::err).collect();
     assert!(failures.is_empty(), "{} failed:\n{}", failures.len(), failures.join("\n"));
 }
 
