@@ -101,6 +101,9 @@ impl Page {
         if browser != Browser::Chromium {
             return self.go(address).await;
         }
+        // Only a browser's first tab starts with the focus. In a page without it, the driver moves
+        // the caret to the end of a field before it types.
+        self.devtools("Page.bringToFront", json!({})).await;
         if frames == Frames::Few {
             self.add_init_script(TEN_FRAMES_A_SECOND).await;
         }

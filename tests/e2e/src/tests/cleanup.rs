@@ -35,5 +35,6 @@ pub async fn a_reused_browser_has_nothing_of_its_earlier_test(page: &Page) {
     reused.visit(Browser::Chromium, server.address(), Frames::Few).await;
     assert_eq!(reused.run(TRACES, vec![]).await, json!([null, null, null, null]));
     assert_eq!(reused.client().windows().await.expect("the browser answers").len(), 1);
+    assert_eq!(reused.run("return document.hasFocus()", vec![]).await, true);
     reused.close().await;
 }
