@@ -3,7 +3,7 @@
 use super::Context;
 use crate::child::{run, run_counting};
 use crate::commands::programs;
-use crate::error::Result;
+use crate::error::{Result, TaskError};
 use std::env;
 use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -41,7 +41,12 @@ pub fn slow_tests(context: &mut Context) -> Result<()> {
 }
 
 pub fn enumerations(context: &mut Context) -> Result<()> {
-    run_counting(native_tests(context).arg(EXHAUSTIVE).envs([FULL_SIZE]), &mut context.test_counts)
+    let mut cargo = native_tests(context);
+    run_counting(cargo.arg(EXHAUSTIVE).envs([FULL_SIZE]), &mut context.test_counts)?;
+    if context.test_counts.passed == 0 {
+        return Err(TaskError::NotReported(format!("a test with {EXHAUSTIVE} in its name")));
+    }
+    Ok(())
 }
 
 pub fn full_size(context: &mut Context) -> Result<()> {
