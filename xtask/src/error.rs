@@ -61,6 +61,8 @@ pub enum TaskError {
     Directive(String),
     #[error("{} holds no page that `cargo xtask build` has made", .0.display())]
     NoPage(PathBuf),
+    #[error("the page has a site address already. To change it, leave out --built")]
+    HasSiteUrl,
     #[error("the tag is {0}, but Cargo.toml has version {version}", version = env!("CARGO_PKG_VERSION"))]
     WrongTag(String),
     #[error("{} contains the builder's home folder", .0.display())]

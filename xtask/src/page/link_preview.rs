@@ -3,13 +3,16 @@
 //! Open Graph requires absolute addresses, and most sites that draw previews ignore a relative
 //! image. Only the publisher knows the address, so `index.html` names the image relatively.
 
-use crate::error::Result;
+use crate::error::{Result, TaskError};
 use crate::files::{read_text, write};
 use std::path::Path;
 use std::str::FromStr;
 
 /// The image's attribute in `index.html`.
 const IMAGE: &str = "content=\"preview.png\"";
+
+/// The start of the tag that holds the site's address.
+const URL_TAG: &str = "<meta property=\"og:url\"";
 
 /// The start of the tag before which `og:url` is inserted.
 const TYPE_TAG: &str = "<meta property=\"og:type\"";
@@ -41,13 +44,16 @@ impl SiteUrl {
     /// Writes the address into the page that was built in `dist`.
     pub fn write_into(&self, dist: &Path) -> Result<()> {
         let index = dist.join("index.html");
-        write(&index, self.insert(&read_text(&index)?).as_bytes())
+        write(&index, self.insert(&read_text(&index)?)?.as_bytes())
     }
 
-    fn insert(&self, html: &str) -> String {
+    fn insert(&self, html: &str) -> Result<String> {
+        if html.contains(URL_TAG) {
+            return Err(TaskError::HasSiteUrl);
+        }
         let Self(url) = self;
-        html.replace(IMAGE, &format!("content=\"{url}preview.png\""))
-            .replace(TYPE_TAG, &format!("<meta property=\"og:url\" content=\"{url}\">{TYPE_TAG}"))
+        let html = html.replace(IMAGE, &format!("content=\"{url}preview.png\""));
+        Ok(html.replace(TYPE_TAG, &format!("{URL_TAG} content=\"{url}\">{TYPE_TAG}")))
     }
 }
 
@@ -59,7 +65,8 @@ mod tests {
     fn the_pages_tags_get_the_absolute_address() {
         for text in ["", "/", "/index.html"].map(|end| format!("https://example.org/bank{end}")) {
             let url: SiteUrl = text.parse().expect("it is an address");
-            let html = url.insert(include_str!("../../../index.html"));
+            let html = url.insert(include_str!("../../../index.html")).unwrap();
+            assert!(matches!(url.insert(&html), Err(TaskError::HasSiteUrl)));
             for tag in [
                 r#"property="og:url" content="https://example.org/bank/">"#,
                 r#"property="og:image" content="https://example.org/bank/preview.png">"#,
