@@ -103,6 +103,7 @@ impl Checkers {
         if height > self.replica(server).committed {
             self.commit(server, height, false);
         }
+        self.place_from_block(block);
         let Self { violations, committed, replicas, answers, .. } = self;
         let replica = replicas.get_mut(&server).expect("the server is known");
         agreement::applied(violations, committed, replica, block);

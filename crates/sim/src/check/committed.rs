@@ -10,7 +10,7 @@
 use super::money::Replay;
 use super::replica::Prefix;
 use super::violations::Violations;
-use raftbank_bank::bank::Ledger;
+use raftbank_bank::bank::{Ledger, RequestId};
 use raftbank_bank::base::{AccountId, Index, Map, Membership, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Checkpoint;
@@ -68,6 +68,11 @@ impl Committed {
         self.first = CommittedBlock { block, prefix, term, balances: self.replay.balances() };
         self.blocks.clear();
         self.memberships = [(checkpoint.height(), checkpoint.membership.clone())].into();
+    }
+
+    /// Records the index of a request that took effect before the kept chain.
+    pub(super) fn took_effect(&mut self, request: RequestId, height: Index) {
+        self.replay.took_effect(request, height);
     }
 
     /// Marks all known blocks as committed by an earlier run.

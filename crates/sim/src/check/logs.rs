@@ -38,6 +38,8 @@ impl Checkers {
                 let prefix = self.prefix_of(&checkpoint.block);
                 self.committed.adopt(checkpoint, prefix);
                 self.live.adopt(&checkpoint.ledger);
+            } else if let Some(older) = snapshot {
+                self.place_from_snapshot(older);
             }
         }
         self.replica(server);

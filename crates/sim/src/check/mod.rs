@@ -69,6 +69,7 @@ mod damage;
 mod disks;
 mod elections;
 mod erasure;
+mod forgotten;
 mod forks;
 pub mod history;
 mod lies;

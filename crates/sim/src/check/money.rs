@@ -75,6 +75,11 @@ impl Replay {
         self.indexes.get(&request.client)?.get(&request.seq).copied()
     }
 
+    /// Records the index of a request, unless an earlier one is known.
+    pub fn took_effect(&mut self, request: RequestId, height: Index) {
+        self.indexes.entry(request.client).or_default().entry(request.seq).or_insert(height);
+    }
+
     /// Returns whether the client has acknowledged the reply to this request.
     pub fn is_acknowledged(&self, request: RequestId) -> bool {
         let session = self.sessions.get(&request.client.account());
@@ -125,7 +130,7 @@ impl Replay {
             }
 
             // The outcome that the block records must be the one that the balances dictate.
-            self.indexes.entry(id.client).or_default().entry(id.seq).or_insert(height);
+            self.took_effect(id, height);
             let outcome = self.pay(transaction);
             self.has_diverged |= outcome != Ok(stated);
             self.remember(transaction, Recorded { height, outcome: stated });

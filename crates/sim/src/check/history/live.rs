@@ -152,6 +152,21 @@ impl Live {
         }
     }
 
+    /// Places a transfer that an earlier run committed before the adopted snapshot, which may have
+    /// forgotten it. Returns false if it has a place already.
+    pub fn place_before_run(&mut self, id: RequestId, outcome: Outcome) -> bool {
+        if matches!(self.inherited.get(&id), Some(Some(_))) {
+            return false;
+        }
+        // It precedes every transfer that has a position of its own.
+        let placement = Some(Placement { position: 0, outcome });
+        self.inherited.insert(id, placement);
+        if let Some(open) = self.open.get_mut(&id) {
+            open.placement = open.placement.or(placement);
+        }
+        true
+    }
+
     /// Records a new request.
     pub fn invoked(&mut self, request: &Request) {
         self.begin(request.id, Some(*request));

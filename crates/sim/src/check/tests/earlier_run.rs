@@ -1,9 +1,9 @@
 //! Tests of runs that start from the disks of an earlier run, each in a different state.
 
 use crate::check::Property::*;
-use crate::check::testing::{OPENING, TestTrace, block, checkpoint, paid, request};
-use raftbank_bank::bank::{Ledger, Reply, Verdict};
-use raftbank_bank::base::{AccountId, Index};
+use crate::check::testing::{OPENING, TestTrace, block, checkpoint, paid, refused, request};
+use raftbank_bank::bank::{Ledger, Refusal, Reply, Verdict};
+use raftbank_bank::base::{AccountId, Index, Rules};
 use raftbank_bank::server::{Checkpoint, Fact};
 use std::sync::Arc;
 
@@ -143,4 +143,39 @@ fn a_server_that_falls_back_to_an_early_snapshot_still_matches_the_others() {
         trace.fact(1, Fact::SnapshotTaken(checkpoint(block, &[])));
     }
     trace.recovers_from(1, 1, &checkpoint(&first, &[]), &[&second, &third]).assert_clean();
+}
+
+/// Alice's record is older than the latest snapshot, which has forgotten her refused request. S2
+/// still has its block, or an older snapshot.
+#[test]
+fn an_outcome_that_the_latest_snapshot_forgot_is_checked_against_other_disks() {
+    let forgotten = refused(1, 1, 2, 150, 100);
+    let mut acknowledging = paid(1, 2, 2, 10);
+    acknowledging.0.lowest_unanswered = 2;
+    let first = block(&TestTrace::new().genesis, 1, &[forgotten]);
+    let second = block(&first, 1, &[acknowledging]);
+    let refusal = |height, balance| Verdict::Refused {
+        height: Index(height),
+        refusal: Refusal::InsufficientFunds { balance },
+    };
+    for (verdict, is_right) in [
+        (refusal(1, 100), true),
+        (refusal(1, 90), false),
+        (refusal(2, 100), false),
+        (Verdict::Committed { height: Index(1) }, false),
+    ] {
+        for has_block in [true, false] {
+            let mut trace = TestTrace::new();
+            trace.checkers.take_up([forgotten.0.to_request()].into_iter(), Rules::ALL_ON);
+            trace.recovers_from(1, 1, &checkpoint(&second, &[forgotten, acknowledging]), &[]);
+            if has_block {
+                trace.recovers(2, 1, &[&first]).commits(2, 1).applies(2, &first, OPENING);
+            } else {
+                trace.recovers_from(2, 1, &checkpoint(&first, &[forgotten]), &[]);
+            }
+            let checkers = &trace.answered(1, 1, verdict).checkers;
+            let passes = checkers.is_clean() && checkers.commit_order_objection().is_none();
+            assert_eq!(passes, is_right, "{verdict}, {has_block}");
+        }
+    }
 }
