@@ -1,22 +1,24 @@
-//! Reads a list of payments, with one `from to amount` per line.
+//! Stores a bank's opening payments as text, with one `from to amount` per line.
 //!
 //! ```text
-//! from,to,amount
-//! Alice,Bob,10
-//! (B, C, 5)      # accounts may be letters
-//! 3 1 2          # or numbers
+//! Alice Bob 10
+//! Bob Carol 5
 //! ```
 //!
-//! Numbers count from 0 if an account in the list is 0, and otherwise from 1.
-//!
-//! A *history* is such a list that is applied to the opening balances before the chain starts, so
+//! A *history* is such a list. It is applied to the opening balances before the chain starts, so
 //! its payments do not appear in any session. Genesis commits to the result.
+//!
+//! A saved bank reads its history again at each start, so the meaning of a text must never change.
+//! Earlier releases stored whatever was typed, and [`parse`] still reads that as they did. What people
+//! write today is read by `payment_file` in `raftbank-engine`, and stored by [`write()`].
 
-use super::payment_table::{Row, Table};
-use super::{AmountError, Ledger, Refusal, parse_amount};
-use crate::base::{AccountId, MAX_CLIENTS, quote};
+use super::{AmountError, Ledger, Refusal};
+use crate::base::{AccountId, MAX_CLIENTS};
 use raftbank_input as input;
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::legacy::payment_list::{PaymentList, is_list, read};
 
 /// Maximum number of lines in a history file.
 pub const MAX_LINES: usize = 100_000;
@@ -35,16 +37,6 @@ pub struct Payment {
     pub to: AccountId,
     /// The amount, at least 1.
     pub amount: u64,
-}
-
-/// The payments of a list.
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct PaymentList {
-    pub payments: Vec<Payment>,
-    /// Whether the list numbers its first account 0.
-    pub counts_from_zero: bool,
 }
 
 /// An error from parsing or replaying a history file.
@@ -116,29 +108,10 @@ pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
     read(&text, MAX_LINES).map(|list| list.payments)
 }
 
-/// Reads the first `count` payments of a text whose line endings are normalized.
+/// Formats payments as the plain lines that a bank stores.
 #[doc(hidden)]
-pub fn read(text: &str, count: usize) -> Result<PaymentList, HistoryError> {
-    let table = Table::of(text);
-    let counts_from_zero = table.rows().take(count).any(|row| {
-        table
-            .columns(&row)
-            .is_some_and(|[from, to, _]| [from, to].map(str::parse).contains(&Ok(0_u8)))
-    });
-    let payments = table.rows().take(count).map(|row| {
-        payment(&table, &row, counts_from_zero).map_err(|problem| HistoryError::Line {
-            number: row.line,
-            text: quote(row.text.trim()),
-            problem,
-        })
-    });
-    Ok(PaymentList { payments: payments.collect::<Result<_, _>>()?, counts_from_zero })
-}
-
-/// Whether a text appears to be a list of payments. It may still have wrong lines.
-#[doc(hidden)]
-pub fn is_list(text: &str) -> bool {
-    Table::of(text).resembles_payments()
+pub fn write(payments: &[Payment]) -> String {
+    payments.iter().map(Payment::to_string).collect::<Vec<_>>().join("\n")
 }
 
 /// Applies the payments in order to a copy of `opening`. Fails at the first one that cannot be
@@ -166,20 +139,6 @@ fn pay(ledger: &mut Ledger, payment: &Payment) -> Result<(), Problem> {
         .map_err(|Refusal::InsufficientFunds { balance }| Problem::Overdraft { from, balance })
 }
 
-fn payment(table: &Table, row: &Row, counts_from_zero: bool) -> Result<Payment, Problem> {
-    let [from, to, amount] = table.columns(row).ok_or(match row.words.len() {
-        ..3 => Problem::MissingWords,
-        _ => Problem::ExtraWords,
-    })?;
-    let from = account(from, counts_from_zero)?;
-    let to = account(to, counts_from_zero)?;
-    if from == to {
-        return Err(Problem::ToOneself);
-    }
-    let amount = parse_amount(amount).map_err(Problem::Amount)?;
-    Ok(Payment { line: row.line, from, to, amount })
-}
-
 fn account_choices() -> String {
     let names = raftbank_text::list_with(AccountId::first(MAX_CLIENTS), "or");
     format!(
@@ -187,17 +146,6 @@ fn account_choices() -> String {
          Numbers go from 1 to {MAX_CLIENTS}, or from 0 to {} in a list with an account 0",
         MAX_CLIENTS - 1
     )
-}
-
-fn account(word: &str, counts_from_zero: bool) -> Result<AccountId, Problem> {
-    let is_meant = |account: &AccountId| match word.parse::<u8>() {
-        Ok(number) => number == account.number() - u8::from(counts_from_zero),
-        Err(_) => {
-            let name = account.name();
-            word.eq_ignore_ascii_case(name) || word.eq_ignore_ascii_case(&name[..1])
-        }
-    };
-    AccountId::first(MAX_CLIENTS).find(is_meant).ok_or_else(|| Problem::NoAccount(quote(word)))
 }
 
 impl fmt::Display for Payment {

@@ -146,6 +146,18 @@ fn a_header_is_skipped_and_orders_the_columns() {
 }
 
 #[test]
+fn stored_text_keeps_its_reading_even_if_that_was_a_mistake() {
+    assert_eq!(written("Payments to replay from the handout\nAlice Bob 10"), ["Bob Alice 10"]);
+    assert_eq!(written("Source account,Target account,Amount\n1,2,5"), ["Alice Erin 2"]);
+}
+
+#[test]
+fn written_payments_are_read_back() {
+    let text = "Alice Heidi 10\nCarol Bob 18446744073709551615";
+    assert_eq!(write(&parse(text).expect("a history")), text);
+}
+
+#[test]
 fn a_wrong_first_line_is_not_taken_for_a_header() {
     for first in ["Alice Bob ten", "A B", "A", "X Y ten", "Alcie Bob ten", "Ann Ben 5", "1 2 x"] {
         let error = parse(&format!("{first}\nA B 1")).expect_err(first);

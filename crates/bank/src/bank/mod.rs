@@ -44,7 +44,6 @@
 mod amount;
 pub mod history;
 mod ledger;
-mod payment_table;
 #[doc(hidden)]
 pub mod refusals;
 mod request;

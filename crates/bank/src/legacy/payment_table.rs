@@ -1,7 +1,6 @@
-//! Splits a list of payments into rows and columns, as people and spreadsheets write it.
+//! Splits opening payments into rows and words, for [`payment_list`](super::payment_list).
 //!
-//! No account or amount contains a comma, a bracket or a quote, so those only separate words, and no
-//! dialect of CSV has to be guessed. [`history`](super::history) gives the words their meaning.
+//! This reading is frozen too. It sees no cells, and may take a title for a header.
 
 use crate::base::AccountId;
 
