@@ -12,11 +12,16 @@ pub(super) struct Annotations {
     views: VecDeque<Option<Show>>,
     /// The lines of the intended answers.
     marks: Vec<usize>,
+    is_lesson: bool,
 }
 
 impl Annotations {
     pub(super) fn of(scenario: &Scenario) -> Self {
-        Self { views: scenario.views().into(), marks: scenario.marks() }
+        Self {
+            views: scenario.views().into(),
+            marks: scenario.marks(),
+            is_lesson: scenario.is_lesson(),
+        }
     }
 
     /// Gives the player what belongs to the statement that it is about to execute.
@@ -27,6 +32,7 @@ impl Annotations {
         statement: &Statement,
     ) {
         let Some(player) = player else { return };
+        player.past.is_ungraded = !self.is_lesson;
         match statement {
             Statement::Step(_) => player.lesson.next_view = self.views.pop_front().flatten(),
             Statement::Answer { .. } if self.marks.contains(&line) => {

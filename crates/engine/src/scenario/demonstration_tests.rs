@@ -28,8 +28,8 @@ fn a_failed_line_says_what_is_the_case() {
         ("crash S3\nexpect S3 Alice 100", "S3 is down, so it has no balances"),
         ("run until S4 Alice 100", "there is no S4 in this cluster"),
         ("expect not S1 Dave > 0", "there is no Dave in this cluster"),
-        ("crash leader\nrestart leader", "there is no leader; S1 follows S2"),
-        ("restart leader", "the leader is S2: S2 is up"),
+        ("crash leader\npause leader", "there is no leader; S1 follows S2"),
+        ("restart leader", "this needs a server that is down"),
         ("crash leader S2", "the leader is S2: S2 is named twice"),
     ] {
         let scenario = scenario(lines);

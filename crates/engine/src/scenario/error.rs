@@ -25,6 +25,8 @@ pub(super) enum PlayError {
         "there is no leader{actual}. Write 'run until a leader' before this line, or name a server"
     )]
     NoLeader { actual: String },
+    #[error("this needs a server that is down, and no such server leads. Name it{example}")]
+    LeaderIsUp { example: String },
     #[error("the leader is {leader}: {refusal}")]
     RefusedForLeader { leader: ServerId, refusal: String },
     #[error("{server} stores nothing under '{key}'")]

@@ -1,13 +1,13 @@
 //! Evaluates a [`Condition`] against a world, and describes the actual state for error messages.
 //!
-//! A condition about the bank as a whole, such as a balance or the membership, is read from the
+//! A balance is read from [the bank's chain](super::chain_end). The membership is read from the
 //! server that has applied the most blocks, among those that are up.
 
 use super::Past;
 use super::condition::{Condition, Fate, ServerState};
 use super::shape::{ServerBalance, Shape};
 use raftbank_bank::bank::Verdict;
-use raftbank_bank::base::{ClientId, ServerId};
+use raftbank_bank::base::{Change, ClientId, ServerId};
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -18,7 +18,9 @@ impl Condition {
     /// such as the blocks that were dropped.
     pub fn holds(&self, world: &World, past: &Past) -> bool {
         match self.shape() {
-            Shape::Compare(comparison) => comparison.accepts(comparison.subject.measure(world)),
+            Shape::Compare(comparison) => {
+                comparison.accepts(comparison.subject.measure(world, past))
+            }
             Shape::Not(condition) => !condition.holds(world, past),
             Shape::All(conditions) => conditions.iter().all(|part| part.holds(world, past)),
             Shape::Any(conditions) => conditions.iter().any(|part| part.holds(world, past)),
@@ -26,7 +28,9 @@ impl Condition {
             Shape::NoLeader => !latest_term_has_leader(world),
             Shape::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
             Shape::AllAgree => all_agree(world),
-            Shape::Quiet => Self::AllAnswered.holds(world, past) && all_agree(world),
+            Shape::Quiet => {
+                Self::AllAnswered.holds(world, past) && all_agree(world) && all_stored(world)
+            }
             Shape::Members(membership) => most_advanced(world).is_some_and(|server| {
                 // A membership only counts once the block that introduces it is committed.
                 let raft = server.raft();
@@ -35,7 +39,7 @@ impl Condition {
             Shape::Total(amount)
             | Shape::Balance(_, amount)
             | Shape::ServerBalance(ServerBalance { amount, .. }) => {
-                self.measure(world) == Some(amount)
+                self.measure(world, past) == Some(amount)
             }
             Shape::Answered(client) => {
                 world.client(client).is_some_and(|client| client.unanswered() == 0)
@@ -52,11 +56,10 @@ impl Condition {
     }
 
     /// Returns the number in the world that the condition is about, if there is one.
-    fn measure(&self, world: &World) -> Option<u64> {
-        let ledger = || most_advanced(world).map(Server::committed_ledger);
+    fn measure(&self, world: &World, past: &Past) -> Option<u64> {
         match self.shape() {
-            Shape::Total(_) => Some(ledger()?.balances().values().sum()),
-            Shape::Balance(account, _) => ledger()?.balance(account),
+            Shape::Total(_) => Some(past.tested_chain(world)?.total()),
+            Shape::Balance(account, _) => past.tested_chain(world)?.balance(account),
             Shape::ServerBalance(ServerBalance { server, account, .. }) => {
                 world.server(server)?.committed_ledger().balance(account)
             }
@@ -83,14 +86,22 @@ impl Condition {
     }
 
     /// Describes the actual state, as a suffix for an error message: `; S1 is down`. May be empty.
+    ///
+    /// The world alone does not know a block that only stopped servers saw committed, so these are
+    /// the balances of a server that is up.
     pub fn instead(&self, world: &World) -> String {
+        self.actual(world, &Past::default())
+    }
+
+    /// Like [`Self::instead`], with the balances that [`Self::holds`] tests.
+    pub(super) fn actual(&self, world: &World, past: &Past) -> String {
         match self.shape() {
-            Shape::Compare(comparison) => comparison.subject.instead(world),
-            Shape::Not(condition) => condition.instead(world),
+            Shape::Compare(comparison) => comparison.subject.actual(world, past),
+            Shape::Not(condition) => condition.actual(world, past),
             Shape::All(conditions) | Shape::Any(conditions) => {
                 // Several parts often describe the same state, which is said only once.
                 let mut all: Vec<String> = Vec::new();
-                for instead in conditions.iter().map(|condition| condition.instead(world)) {
+                for instead in conditions.iter().map(|condition| condition.actual(world, past)) {
                     if !all.contains(&instead) {
                         all.push(instead);
                     }
@@ -102,8 +113,8 @@ impl Condition {
                 Some(server) => format!("; the members are {}", server.raft().membership()),
                 None => "; no server is up".to_owned(),
             },
-            Shape::Total(_) | Shape::Balance(..) => match most_advanced(world) {
-                Some(server) => format!("; {}", balances(server)),
+            Shape::Total(_) | Shape::Balance(..) => match past.tested_chain(world) {
+                Some(chain) => format!("; {chain}"),
                 None => "; no server is up".to_owned(),
             },
             Shape::Request(id, _) => {
@@ -245,12 +256,18 @@ pub(super) fn most_advanced(world: &World) -> Option<&Server> {
     world.nodes().filter_map(|(_, node)| node.server()).max_by_key(|server| server.applied())
 }
 
-/// Formats a server's committed balances: `Alice 6, Bob 4, total 10`.
-pub(super) fn balances(server: &Server) -> String {
-    let balances = server.committed_ledger().balances();
-    let each: Vec<String> =
-        balances.iter().map(|(account, balance)| format!("{account} {balance}")).collect();
-    format!("{}, total {}", each.join(", "), balances.values().sum::<u64>())
+/// Whether each running member has stored and applied all its blocks. It may learn of a block and of
+/// its commit in one message, before it has done either.
+fn all_stored(world: &World) -> bool {
+    let running = world.nodes().filter(|(_, node)| !node.is_paused());
+    let mut members = running
+        .filter_map(|(_, node)| node.server())
+        .filter(|server| server.raft().membership().contains(server.id()));
+    let is_done = |server: &Server| {
+        let last = server.raft().last_index();
+        server.raft().durable() >= last && server.applied() >= last
+    };
+    !world.config().rules.has(Change::StoredWhenQuiet) || members.all(is_done)
 }
 
 fn describe(id: ServerId, server: Option<&Server>) -> String {

@@ -4,20 +4,34 @@ use raftbank_bank::base::random::percent;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::Groups;
 use raftbank_sim::action::ActionKind;
+use raftbank_sim::sim::World;
+use raftbank_text::list;
 
-/// Returns the line for an action that begins or ends a fault, in a cluster of these servers.
-pub(super) fn describe(
-    action: ActionKind,
-    servers: impl Iterator<Item = ServerId>,
-) -> Option<String> {
+/// Returns the line for an action that begins or ends a fault. `world` is the one after it.
+pub(super) fn describe(action: ActionKind, world: &World, was_partitioned: bool) -> Option<String> {
+    let servers = world.nodes().map(|(id, _)| id);
     Some(match action {
         ActionKind::Partition { groups } => {
             format!("the network is partitioned: {}", sides(groups, servers))
         }
-        ActionKind::Isolate { server } => format!("{server} is partitioned from the other servers"),
-        ActionKind::Heal => "the network heals".to_owned(),
-        ActionKind::Unite => "the partition heals".to_owned(),
+        ActionKind::Isolate { server } => format!("{server}'s links to the other servers are cut"),
+        ActionKind::Heal => match world.channel().settings().loss {
+            0 => "the network heals".to_owned(),
+            loss => format!("the network heals, but still loses {} of the messages", percent(loss)),
+        },
+        ActionKind::Unite => {
+            let what =
+                if was_partitioned { "the partition ends" } else { "there is no partition to end" };
+            match cut_links(world) {
+                Some(links) => format!("{what}, and {links} cut"),
+                None if was_partitioned => "the partition heals".to_owned(),
+                None => what.to_owned(),
+            }
+        }
         ActionKind::Cut { from, to } => format!("the link {from} → {to} is cut"),
+        ActionKind::Mend { from, to } if world.channel().passes(from, to).is_err() => {
+            format!("the link {from} → {to} is mended, but the partition still blocks it")
+        }
         ActionKind::Mend { from, to } => format!("the link {from} → {to} is mended"),
         ActionKind::Network { settings } => format!("the network now has {settings}"),
         ActionKind::Link { from, to, settings: Some(settings) } => {
@@ -44,6 +58,17 @@ pub(super) fn describe(
         ActionKind::Lie { server, trick: None } => format!("{server} no longer lies"),
         _ => return None,
     })
+}
+
+/// Names the links that are cut, with a verb: `the link S1 → S2 stays`.
+fn cut_links(world: &World) -> Option<String> {
+    let links: Vec<_> = world.channel().cuts().map(|(from, to)| format!("{from} → {to}")).collect();
+    match links.len() {
+        0 => None,
+        1 => Some(format!("the link {} stays", links[0])),
+        2..=4 => Some(format!("the links {} stay", list(links))),
+        count => Some(format!("{count} links stay")),
+    }
 }
 
 /// Formats a partition as `S1 S2 | S3`. A server in no group is alone.

@@ -13,9 +13,10 @@
 //! solution alike.
 
 use super::condition::{Condition, condition};
+use super::leader_line::LeaderLine;
 use super::statement::time;
 use super::{Moment, Past, ScenarioError};
-use raftbank_bank::base::{Span, Time};
+use raftbank_bank::base::{Change, ServerId, Span, Time};
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::values::{A_SPAN, number};
 use raftbank_sim::action::{Chaos, parse_action};
@@ -104,10 +105,25 @@ impl Goal {
 impl Forbidden {
     /// Whether the action's text begins with the forbidden words.
     pub fn covers(&self, action: &Action) -> bool {
-        let text = action.to_string();
-        let rest = text.strip_prefix(&self.words);
-        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+        begins_with(action, &self.words)
     }
+
+    /// Like [`Self::covers`], but the word `leader` stands for this server.
+    fn covers_while_led_by(&self, leader: Option<ServerId>, action: &Action) -> bool {
+        match LeaderLine::find(&self.words).zip(leader) {
+            Some((words, leader)) => begins_with(action, &words.with_name(leader)),
+            None => self.covers(action),
+        }
+    }
+
+    pub(super) fn names_leader(&self) -> bool {
+        LeaderLine::find(&self.words).is_some()
+    }
+}
+
+fn begins_with(action: &Action, words: &str) -> bool {
+    let text = action.to_string();
+    text.strip_prefix(words).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
 }
 
 /// Writes the scenario syntax, without the keyword `forbid`.
@@ -139,6 +155,9 @@ pub struct Attempt {
     seen: usize,
     /// The number of uses of each restricted action.
     used: Vec<usize>,
+    /// The server that led at the last update, and so when the next action is taken. `None` unless
+    /// a restriction asks for it.
+    leader: Option<ServerId>,
     /// The time since which the condition has held without interruption.
     since: Option<Time>,
     outcome: Outcome,
@@ -148,12 +167,22 @@ impl Attempt {
     /// Starts an attempt at the world's current moment.
     pub fn begin(goal: Goal, world: &World) -> Self {
         let from = Moment { at: world.now(), steps: world.steps(), actions: world.actions().len() };
-        Self::begin_at(goal, from)
+        let mut attempt = Self::begin_at(goal, from);
+        attempt.note_leader(world);
+        attempt
     }
 
     pub(super) fn begin_at(goal: Goal, from: Moment) -> Self {
         let used = vec![0; goal.forbidden.len()];
-        Self { goal, began: from.at, seen: from.actions, used, since: None, outcome: Outcome::Open }
+        Self {
+            goal,
+            began: from.at,
+            seen: from.actions,
+            used,
+            leader: None,
+            since: None,
+            outcome: Outcome::Open,
+        }
     }
 
     /// Updates the attempt. Call this after every step of the world.
@@ -165,6 +194,7 @@ impl Attempt {
             self.outcome = Outcome::Failed(why);
             return;
         }
+        self.note_leader(world);
         let now = world.now();
         let deadline = self.began + self.goal.within;
 
@@ -191,6 +221,13 @@ impl Attempt {
         }
     }
 
+    fn note_leader(&mut self, world: &World) {
+        let is_needed = self.goal.forbidden.iter().any(Forbidden::names_leader);
+        if is_needed && world.config().rules.has(Change::ForbidLeader) {
+            self.leader = world.view().leader().map(|leader| leader.id);
+        }
+    }
+
     /// Checks the actions since the last call, and describes the first that is not allowed.
     fn check_new_actions(&mut self, world: &World) -> Option<String> {
         let seen = std::mem::replace(&mut self.seen, world.actions().len());
@@ -201,11 +238,14 @@ impl Attempt {
     pub(super) fn count(&mut self, actions: &[Stamped]) -> Option<String> {
         for stamped in actions {
             for (forbidden, used) in self.goal.forbidden.iter().zip(&mut self.used) {
-                if forbidden.covers(&stamped.action) {
+                if forbidden.covers_while_led_by(self.leader, &stamped.action) {
                     *used += 1;
                     if *used > forbidden.at_most {
                         let action = &stamped.action;
                         return Some(match forbidden.at_most {
+                            0 if forbidden.names_leader() => {
+                                format!("'{action}' isn't allowed here while that server leads.")
+                            }
                             0 => format!("'{action}' isn't allowed here."),
                             most => format!("'{action}' is one too many: at most {most} here."),
                         });
@@ -241,7 +281,8 @@ impl Attempt {
     /// Whether all of these actions are allowed, one after the other.
     pub fn allows_all(&self, actions: &[Action]) -> bool {
         self.used().all(|(forbidden, used)| {
-            let more = actions.iter().filter(|action| forbidden.covers(action)).count();
+            let is_covered = |action: &&Action| forbidden.covers_while_led_by(self.leader, action);
+            let more = actions.iter().filter(is_covered).count();
             more <= forbidden.at_most.saturating_sub(used)
         })
     }

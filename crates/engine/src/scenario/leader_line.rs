@@ -50,11 +50,21 @@ impl<'a> LeaderLine<'a> {
         line: usize,
         leader: ServerId,
     ) -> Result<Vec<Statement>, ScenarioError> {
-        actions(line, &format!("{}{leader}{}", self.before, self.after))
+        actions(line, &self.with_name(leader))
+    }
+
+    /// Returns the line with a server's name in place of `leader`.
+    pub(super) fn with_name(self, server: ServerId) -> String {
+        format!("{}{server}{}", self.before, self.after)
+    }
+
+    /// Whether the action is only possible for a server that is down.
+    pub(super) fn needs_stopped_server(self) -> bool {
+        matches!(self.before.split_whitespace().next(), Some("restart" | "edit" | "change"))
     }
 
     /// Splits a text at the first `leader` that is a whole word.
-    fn find(text: &'a str) -> Option<Self> {
+    pub(super) fn find(text: &'a str) -> Option<Self> {
         let split = |(at, _)| Self { before: &text[..at], after: &text[at + LEADER.len()..] };
         text.to_ascii_lowercase().match_indices(LEADER).map(split).find(|line| {
             line.before.ends_with(is_separator)

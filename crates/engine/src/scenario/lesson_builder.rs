@@ -63,7 +63,7 @@ impl State<'_> {
         }
         let world = self.simulation.world();
         let truths = conditions.iter().map(|condition| condition.holds(world, self.past));
-        Ok((truths.collect(), first.instead(world)))
+        Ok((truths.collect(), first.actual(world, self.past)))
     }
 }
 

@@ -33,6 +33,7 @@ mod advice;
 mod annotations;
 #[cfg(test)]
 mod author_tests;
+mod chain_end;
 mod comment;
 mod condition;
 #[cfg(test)]
@@ -74,11 +75,15 @@ mod script;
 mod seek;
 pub(crate) mod shape;
 mod slow_election;
-mod statement;
+pub(crate) mod statement;
 mod submission;
+mod summary;
+mod tally;
 #[cfg(test)]
 mod tests;
 mod transcript;
+#[cfg(test)]
+mod truth_tests;
 mod view;
 
 pub use condition::{Condition, Fate, ServerState};
@@ -103,6 +108,8 @@ pub use script::{Block, Scenario};
 pub use seek::Seek;
 pub use statement::{LONGEST_RUN, PATIENCE, Statement};
 pub use submission::{Grade, Grading, Submission, SubmissionError};
+#[doc(hidden)]
+pub use summary::Summary;
 pub use view::View;
 
 pub use crate::legacy::*;

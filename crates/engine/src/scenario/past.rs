@@ -1,9 +1,11 @@
 //! Accumulates the history that conditions such as `S1 mined 2` need, and the world does not keep.
 
-use raftbank_bank::base::{Index, Map, ServerId, Set};
+use super::chain_end::{BankChain, ChainEnd};
+use super::tally::Tally;
+use raftbank_bank::base::{Change, Index, Map, ServerId, Set};
 use raftbank_bank::server::Fact;
 use raftbank_sim::check::{Accountability, Property};
-use raftbank_sim::sim::Simulation;
+use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// The facts about a run's past that conditions can test.
@@ -17,6 +19,10 @@ pub struct Past {
     pub broken: Set<Property>,
     /// Servers whose signatures prove that they lied.
     pub convicted: Set<ServerId>,
+    pub(super) chain: BankChain,
+    pub(super) tally: Tally,
+    /// Whether nobody is graded on this run, so that a wrong result need not be kept.
+    pub(super) is_ungraded: bool,
     /// The last index of each server's log.
     ends: Map<ServerId, Index>,
     /// The last event that was processed.
@@ -26,12 +32,28 @@ pub struct Past {
 impl Past {
     /// Processes the events since the last call. Call this before the trace discards them.
     pub fn update(&mut self, simulation: &Simulation) {
-        simulation.trace().after(self.last_event).for_each(|event| self.observe(event));
+        let committed = simulation.checkers().committed();
+        for event in simulation.trace().after(self.last_event) {
+            self.observe(event);
+            self.chain.observe(event, committed);
+            self.tally.observe(event);
+        }
         self.last_event = simulation.trace().last_id();
         self.broken.extend(simulation.checkers().violations().map(|violation| violation.property));
+        self.chain.follow(committed, &self.broken);
+        self.tally.follow(committed);
         let accountability = simulation.checkers().accountability();
         let lies = accountability.into_iter().flat_map(Accountability::lies);
         self.convicted.extend(lies.map(|(_, lie)| lie.liar));
+    }
+
+    /// Returns the chain whose balances a condition such as `Alice 90` tests.
+    pub(super) fn tested_chain(&self, world: &World) -> Option<ChainEnd> {
+        if self.is_ungraded || world.config().rules.has(Change::CommittedBalances) {
+            self.chain.end(world)
+        } else {
+            ChainEnd::of_most_advanced(world)
+        }
     }
 
     fn observe(&mut self, event: &Event) {

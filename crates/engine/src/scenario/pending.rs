@@ -133,7 +133,7 @@ impl Player {
             (Wait::Suspended, until) => Ok(Some(PendingStep::Run { limit, until })),
             (Wait::TimedOut, Some((condition, within))) => {
                 let world = self.simulation.world();
-                let mut actual = condition.instead(world);
+                let mut actual = condition.actual(world, &self.past);
                 // The timeout is to blame only if an election had its time and its majority.
                 let had_time = within >= world.config().election_timeout_max.times(3);
                 if had_time && self.holds(&Condition::NoLeader) && has_connected_majority(world) {

@@ -9,7 +9,6 @@
 use super::annotations::Annotations;
 use super::condition::Condition;
 use super::error::PlayError;
-use super::evaluate::{balances, most_advanced};
 use super::intention::Inquiry;
 use super::leader_line::LeaderLine;
 use super::lesson_builder::{LessonBuilder, State};
@@ -17,7 +16,7 @@ use super::opening::Opening;
 use super::pending::PendingStep;
 use super::statement::Statement;
 use super::transcript::Transcript;
-use super::{Past, Playback, Scenario, ScenarioError};
+use super::{Past, Playback, Scenario, ScenarioError, Summary};
 use raftbank_bank::base::{Endpoint, ServerId, Time};
 use raftbank_bank::disk::Disk;
 use raftbank_sim::check::Accountability;
@@ -326,6 +325,12 @@ impl Player {
         self.transcript.take()
     }
 
+    /// Sums up the run so far. `lines` is as for [`Summary::of`].
+    #[doc(hidden)]
+    pub fn summary(&self, lines: &[usize]) -> Summary {
+        Summary::of(self.simulation.world(), &self.past, lines)
+    }
+
     pub fn simulation(&self) -> &Simulation {
         &self.simulation
     }
@@ -342,6 +347,11 @@ impl Player {
     /// Executes a line that names `leader`. The leader is looked up once, before its first action.
     fn act_on_leader(&mut self, line: usize, action: LeaderLine) -> Result<(), PlayError> {
         let world = self.simulation.world();
+        if action.needs_stopped_server() {
+            let down = world.nodes().find(|(_, node)| node.server().is_none());
+            let example = down.map(|(id, _)| format!(", as in '{}'", action.with_name(id)));
+            return Err(PlayError::LeaderIsUp { example: example.unwrap_or_default() });
+        }
         let Some(leader) = world.view().leader().map(|leader| leader.id) else {
             return Err(PlayError::NoLeader { actual: Condition::Leader.instead(world) });
         };
@@ -400,8 +410,9 @@ impl Player {
     /// lies, in which case it goes into the transcript.
     pub(super) fn observe_events(&mut self) -> Result<(), PlayError> {
         self.steps_left = self.steps_left.checked_sub(1).ok_or(PlayError::StepLimit)?;
-        let trace = self.simulation.trace();
-        trace.after(self.last_event).for_each(|event| self.transcript.observe(event));
+        let (world, trace) = (self.simulation.world(), self.simulation.trace());
+        trace.after(self.last_event).for_each(|event| self.transcript.observe(event, world));
+        self.transcript.follow(self.simulation.checkers().committed());
         self.last_event = trace.last_id();
         self.past.update(&self.simulation);
         self.lesson.update(&self.simulation, &self.past);
@@ -435,8 +446,8 @@ impl Player {
     fn check(&self) -> String {
         let verdicts = self.simulation.checkers().verdicts();
         let held = verdicts.filter(|ruling| ruling.checked > 0 && ruling.violations == 0).count();
-        let state =
-            most_advanced(self.simulation.world()).map_or("no server is up".to_owned(), balances);
+        let chain = self.past.chain.end(self.simulation.world());
+        let state = chain.map_or("no server is up".to_owned(), |chain| chain.to_string());
         match self.past.broken.len() {
             0 => format!("ok: {state}; {held} invariants held"),
             broken => format!("violated: {state}; {held} invariants held, {broken} BROKEN"),

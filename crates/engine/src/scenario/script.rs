@@ -19,7 +19,7 @@
 //! transcript.
 
 use super::opening::Opening;
-use super::statement::{Statement, statements};
+use super::statement::{PATIENCE, Statement, patience_for, statements, statements_with};
 use super::view::{Show, show};
 use super::{ScenarioError, comment, order};
 use raftbank_input::{self as input, InputError};
@@ -116,6 +116,14 @@ impl Scenario {
         opening.expect("a parsed scenario sets up a cluster")
     }
 
+    /// Whether the scenario has steps or a goal.
+    #[doc(hidden)]
+    pub fn is_lesson(&self) -> bool {
+        let mut statements = self.statements();
+        statements
+            .any(|(_, statement)| matches!(statement, Statement::Step(_) | Statement::Goal(_)))
+    }
+
     /// Returns the title, if there is one.
     pub fn title(&self) -> Option<&str> {
         self.statements().find_map(|(_, statement)| match statement {
@@ -143,6 +151,7 @@ impl Scenario {
 /// Parses the blocks, and collects the numbers of the `show` lines.
 fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
     let (mut blocks, mut shows) = (Vec::new(), Vec::new());
+    let mut patience = PATIENCE;
     let mut lines = text.lines().enumerate().map(|(position, line)| (position + 1, line));
     loop {
         // Read statements up to the divider, or to the end of the text.
@@ -163,8 +172,12 @@ fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
                 match show(number, line)? {
                     Some(_) => shows.push(number),
                     None => {
-                        let parsed = statements(number, line)?.into_iter();
-                        block.statements.extend(parsed.map(|statement| (number, statement)));
+                        for statement in statements_with(patience, number, line)? {
+                            if let Statement::Cluster(opening) = &statement {
+                                patience = patience_for(&opening.config);
+                            }
+                            block.statements.push((number, statement));
+                        }
                     }
                 }
             }

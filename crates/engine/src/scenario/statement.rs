@@ -16,11 +16,15 @@ use super::seek::Seek;
 use raftbank_bank::base::{Endpoint, ServerId, Span};
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::values::{A_SPAN, span};
-use raftbank_sim::sim::Action;
+use raftbank_sim::sim::{Action, Config};
 use raftbank_why::Question;
 
-/// The default time limit of `run until`.
+/// The default time limit of `run until`, unless the cluster has long election timeouts.
 pub const PATIENCE: Span = Span::secs(60);
+
+/// The number of election timeouts for which `run until` waits by default. That leaves room for
+/// split votes, and for a client to find the new leader.
+const PATIENCE_IN_TIMEOUTS: u64 = 30;
 
 /// The longest time that one statement may run.
 pub const LONGEST_RUN: Span = Span::secs(3600);
@@ -91,19 +95,33 @@ pub enum Statement {
     Why(Question),
 }
 
-/// Parses a line that is neither blank nor a comment.
-pub(super) fn statements(line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
-    take_line(line, text).map_err(|error| advise(text, error))
+/// Returns the default time limit of `run until` in a cluster with these settings.
+pub(super) fn patience_for(config: &Config) -> Span {
+    config.election_timeout_max.times(PATIENCE_IN_TIMEOUTS).clamp(PATIENCE, LONGEST_RUN)
 }
 
-fn take_line(line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
+/// Parses a line that is neither blank nor a comment.
+pub(crate) fn statements(line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
+    statements_with(PATIENCE, line, text)
+}
+
+/// Like [`statements`], with this time limit for a `run until` that names none.
+pub(super) fn statements_with(
+    patience: Span,
+    line: usize,
+    text: &str,
+) -> Result<Vec<Statement>, ScenarioError> {
+    take_line(patience, line, text).map_err(|error| advise(text, error))
+}
+
+fn take_line(patience: Span, line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
     let cursor = &mut Cursor::new(line, text);
     let statement = if cursor.take("cluster") {
         Statement::Cluster(Box::new(opening(cursor)?))
     } else if let Some(statement) = lesson_statement(cursor)? {
         statement
     } else if cursor.take("run") {
-        run(cursor)?
+        run(cursor, patience)?
     } else if cursor.take("expect") {
         Statement::Expect(condition(cursor)?)
     } else if cursor.take("check") {
@@ -127,7 +145,7 @@ fn why(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
     Ok(Statement::Why(question))
 }
 
-fn run(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
+fn run(cursor: &mut Cursor<'_>, patience: Span) -> Result<Statement, ScenarioError> {
     if !cursor.take("until") {
         let span = time(cursor, &format!("{A_SPAN}, or 'until'"))?;
         if !cursor.take("in") {
@@ -138,7 +156,7 @@ fn run(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
         return Ok(Statement::RunSteps { span, steps });
     }
     let condition = condition(cursor)?;
-    let within = if cursor.take("within") { time(cursor, A_SPAN)? } else { PATIENCE };
+    let within = if cursor.take("within") { time(cursor, A_SPAN)? } else { patience };
     Ok(Statement::RunUntil { condition, within })
 }
 

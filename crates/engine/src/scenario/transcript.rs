@@ -11,7 +11,8 @@ use raftbank_bank::base::{Index, Map, Membership, ServerId, Set, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client;
 use raftbank_bank::server::Fact;
-use raftbank_sim::check::{Property, Violation};
+use raftbank_sim::check::{Committed, Property, Violation};
+use raftbank_sim::sim::World;
 use raftbank_sim::trace::{Envelope, Event, EventKind};
 use std::fmt;
 
@@ -28,6 +29,11 @@ pub(super) struct Transcript {
     awaiting_leader: Set<ServerId>,
     /// The index of the last block whose commit was reported.
     committed: Index,
+    /// The last server that knew of a later commit than that.
+    committer: Option<ServerId>,
+    /// The term of each server whose last role was leader.
+    leaders: Map<ServerId, Term>,
+    is_partitioned: bool,
     /// The violated invariants that were reported.
     broken: Set<Property>,
     /// The proved lies that were reported: the liar, and the kind of contradiction that it signed.
@@ -42,8 +48,6 @@ pub(super) struct Transcript {
 #[derive(Clone, Debug)]
 enum Line {
     Text(String),
-    /// A fault began or ended.
-    Fault(String),
     /// A server started one or more elections.
     Election {
         server: ServerId,
@@ -56,17 +60,22 @@ enum Line {
         id: RequestId,
         to: Vec<ServerId>,
     },
-    /// A server mined a block, which may have been committed since.
+    /// A server mined a block, which may have been committed before anything else got a line.
     Mined {
         server: ServerId,
         block: Block,
         committed_by: Option<ServerId>,
     },
+    /// A server committed one of the blocks just above, whose content need not be repeated.
+    Committed {
+        server: ServerId,
+        height: Index,
+    },
 }
 
 impl Transcript {
     /// Processes the next event.
-    pub(super) fn observe(&mut self, event: &Event) {
+    pub(super) fn observe(&mut self, event: &Event, world: &World) {
         match &event.what {
             EventKind::Client(_, event) => self.observe_client(event),
             EventKind::Server(server, Fact::Recovered { term, snapshot, blocks, .. }) => {
@@ -86,6 +95,7 @@ impl Transcript {
             EventKind::Server(server, fact) => self.observe_server(*server, fact),
             EventKind::Crashed { server, kept, lost } => {
                 self.candidates.remove(server);
+                self.leaders.remove(server);
                 self.add(match (kept.len(), *lost) {
                     (0, 0) => format!("{server} crashes"),
                     (kept, lost) => {
@@ -95,14 +105,16 @@ impl Transcript {
             }
             EventKind::Stopped(server, reason) => {
                 self.candidates.remove(server);
+                self.leaders.remove(server);
                 self.add(format!("{server} stops: {reason}"));
             }
             EventKind::Tampered(Envelope { from, to, .. }) => {
                 self.add(format!("a block is tampered with in flight from {from} to {to}"));
             }
             EventKind::Acted(action) => {
-                let text = fault_text::describe(action.kind(), self.ends.keys().copied());
-                self.lines.extend(text.map(Line::Fault));
+                let text = fault_text::describe(action.kind(), world, self.is_partitioned);
+                self.lines.extend(text.map(Line::Text));
+                self.is_partitioned = world.channel().groups().is_some();
             }
             EventKind::Sent(_)
             | EventKind::Duplicated(_)
@@ -113,9 +125,22 @@ impl Transcript {
         }
     }
 
+    /// Reports the commits that no server has applied yet, as happens with a slow disk.
+    pub(super) fn follow(&mut self, committed: &Committed) {
+        let Some(server) = self.committer else { return };
+        for height in self.committed.0 + 1..=committed.height().0 {
+            committed.block(Index(height)).inspect(|block| self.commits(server, block));
+        }
+    }
+
     /// Returns the lines since the last call.
     pub(super) fn take(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.lines).iter().map(ToString::to_string).collect()
+        // Each line is freed as it is formatted, since a mining line keeps its whole block alive.
+        let text = |line| match line {
+            Line::Text(text) => text,
+            other => other.to_string(),
+        };
+        std::mem::take(&mut self.lines).into_iter().map(text).collect()
     }
 
     /// Adds a line of text.
@@ -205,6 +230,7 @@ impl Transcript {
                     self.membership = Some(membership.clone());
                 }
             }
+            Fact::Committed(height) if *height > self.committed => self.committer = Some(server),
             Fact::Applied { block, .. } => self.commits(server, block),
             Fact::Recovered { .. }
             | Fact::BecamePreCandidate(_)
@@ -256,10 +282,13 @@ impl Transcript {
     /// Reports a new leader. This replaces the line for its election, if it won at the first try.
     fn leads(&mut self, server: ServerId, term: Term) {
         self.candidates.insert(server);
+        self.leaders.insert(server, term);
         self.awaiting_leader.remove(&server);
         let is_single_election = |line: &Line| match line {
             Line::Election { server: candidate, times, .. } => *candidate == server && *times == 1,
-            Line::Text(_) | Line::Fault(_) | Line::Retry { .. } | Line::Mined { .. } => false,
+            Line::Text(_) | Line::Retry { .. } | Line::Mined { .. } | Line::Committed { .. } => {
+                false
+            }
         };
         if self.lines.last().is_some_and(is_single_election) {
             self.lines.pop();
@@ -270,6 +299,10 @@ impl Transcript {
     /// Reports whom a server follows, if it has led, campaigned or restarted since it last
     /// followed. A line for every follower would bury the election.
     fn follows(&mut self, server: ServerId, term: Term, leader: Option<ServerId>) {
+        // A leader that keeps its term was not deposed, so no other line would say that it has gone.
+        if self.leaders.remove(&server) == Some(term) {
+            self.add(format!("{server} steps down in term {term}"));
+        }
         let was_candidate = self.candidates.remove(&server);
         match leader {
             Some(leader) if self.awaiting_leader.remove(&server) || was_candidate => {
@@ -293,30 +326,35 @@ impl Transcript {
         self.ends.insert(server, from.previous().unwrap_or_default());
     }
 
-    /// Reports a commit, for the first server that applies the block.
+    /// Reports a commit, for the first server that knows of it.
     fn commits(&mut self, server: ServerId, applied: &Block) {
         if applied.height() <= self.committed {
             return;
         }
         self.committed = applied.height();
-        // If the block's mining line has not been taken yet, that line reports the commit too. But a
-        // block that had to wait for a heal must not appear to be committed before it.
-        for line in self.lines.iter_mut().rev().take_while(|line| !matches!(line, Line::Fault(_))) {
-            if let Line::Mined { block, committed_by, .. } = line
-                && block.hash() == applied.hash()
-            {
-                *committed_by = Some(server);
-                return;
-            }
+        let is_its_line = |line: &Line| matches!(line, Line::Mined { block, .. } if block.hash() == applied.hash());
+
+        // The mining line reports the commit too, unless another line stands between the two.
+        if let Some(Line::Mined { committed_by, .. }) =
+            self.lines.last_mut().filter(|line| is_its_line(line))
+        {
+            *committed_by = Some(server);
+            return;
         }
-        self.add(format!("{server} commits {}", Content(applied)));
+        let is_of_block =
+            |line: &&Line| matches!(line, Line::Mined { .. } | Line::Committed { .. });
+        if self.lines.iter().rev().take_while(is_of_block).any(is_its_line) {
+            self.lines.push(Line::Committed { server, height: applied.height() });
+        } else {
+            self.add(format!("{server} commits {}", Content(applied)));
+        }
     }
 }
 
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Text(text) | Self::Fault(text) => f.write_str(text),
+            Self::Text(text) => f.write_str(text),
             Self::Election { server, first, times: 1, .. } => {
                 write!(f, "{server} starts an election in term {first}")
             }
@@ -327,6 +365,7 @@ impl fmt::Display for Line {
                 let to: Vec<String> = to.iter().map(ToString::to_string).collect();
                 write!(f, "{id} → {}: again", to.join(", "))
             }
+            Self::Committed { server, height } => write!(f, "{server} commits block {height}"),
             Self::Mined { server, block, committed_by } => {
                 write!(f, "{server} mines {}, ", Content(block))?;
                 match committed_by {

@@ -28,7 +28,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(7);
+    pub const CURRENT: Self = Self(8);
 
     /// Fails if the revision is newer than this engine.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -115,6 +115,13 @@ pub enum Change {
     /// A client looks for a request from its record in the applied blocks before it calls the
     /// outcome unknown. It does not trust a block that a snapshot may have overruled.
     LookUpOutcomes,
+    /// In a scenario, `quiet` waits until each running member has stored and applied its blocks.
+    StoredWhenQuiet,
+    /// In a lesson, `Alice 90` is about the committed chain, and not only about the servers that
+    /// are up.
+    CommittedBalances,
+    /// In a challenge, `forbid crash leader` applies to the server that leads.
+    ForbidLeader,
 }
 
 impl Change {
@@ -151,6 +158,7 @@ impl Change {
             Self::CompactByLogLength | Self::OpenTermForChange | Self::LookUpOutcomes => {
                 Revision(7)
             }
+            Self::StoredWhenQuiet | Self::CommittedBalances | Self::ForbidLeader => Revision(8),
         }
     }
 }
