@@ -40,7 +40,7 @@ pub enum InputError {
     TooLong,
     #[error("it is empty")]
     Empty,
-    #[error("it is not text in UTF-8 or UTF-16. If it is compressed, unpack it first")]
+    #[error("it is not text in UTF-8 or UTF-16. Save a spreadsheet as CSV, and unpack an archive")]
     Binary,
     #[error("line {line} is not valid UTF-8. Save the file as UTF-8")]
     Encoding { line: usize },
