@@ -37,6 +37,35 @@ fn a_file_of_payments_says_how_it_was_read_or_which_line_is_wrong() {
 }
 
 #[test]
+fn flags_set_up_the_bank_of_a_file_and_its_refused_lines_are_named() {
+    let flags = ["run", "-", "--servers", "2", "--balance", "10"];
+    let printed =
+        text(&with_input(&flags, b"Rent\nAnn,Ben,7\nAnn,Ben,7\nBen,Ann,1\nAnn,Ben,7").stdout);
+    for part in
+        ["Ann is Alice", "ok: Alice 4, Bob 16", "4 payments: 2 paid, 2 refused (lines 3 and 5)"]
+    {
+        assert!(printed.contains(part), "{printed}");
+    }
+    assert!(printed.contains("S2") && !printed.contains("S3"), "{printed}");
+
+    // A scenario has its own settings, and a bank has at most nine servers.
+    assert_eq!(with_input(&flags, PAYMENT.as_bytes()).status.code(), Some(2));
+    assert_eq!(raftbank(&["run", "terms", "--servers", "10"]).status.code(), Some(2));
+}
+
+#[test]
+fn a_run_and_its_link_end_with_the_same_summary() {
+    let scenario = "cluster servers=3 leader=S1\nisolate S3\nAlice: transfer Bob 10 via S1\n\
+                    run until all answered\ncrash leader\n";
+    let link = text(&with_input(&["run", "-", "--link"], scenario.as_bytes()).stdout);
+    for printed in [play(scenario), play(&link)] {
+        for part in ["balances: Alice 90", "1 paid, 0 refused", "S1 is down", "S3 differs"] {
+            assert!(printed.contains(part), "{printed}");
+        }
+    }
+}
+
+#[test]
 fn a_payment_that_gets_no_time_is_noted_once() {
     for end in ["check", ""] {
         let printed = play(&PAYMENT.replace("run until quiet", end));

@@ -127,7 +127,7 @@ const NOTES: &[Notes] = &[
         examples: &[
             "# Play a file with one 'from to amount' on each line.",
             r#"echo "Alice Bob 10" > payments.txt"#,
-            "raftbank run payments.txt",
+            "raftbank run payments.txt --servers 3 --balance 10",
             "# Write a scenario with a payment. Play it, and save what each server stores.",
             r#"echo "cluster servers=3" > pay.txt"#,
             r#"echo "Alice: transfer Bob 10" >> pay.txt"#,

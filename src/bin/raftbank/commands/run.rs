@@ -1,19 +1,21 @@
 //! `raftbank run`: replays a saved or shared run, or plays a scenario.
 //!
-//! A scenario is played first to get its runs. Every run is replayed under the checkers, and the
-//! flags choose what is printed.
+//! Every run is played under the checkers, and the flags choose what is printed. A scenario is
+//! played once, and replayed only to print its events or to seal its link.
 
-use crate::support::open_run::{Opened, Print, display_name, replay};
+use crate::support::open_run::{Opened, Part, Print, Replayed, display_name, reopen, replay};
 use crate::support::terminal::{self, errln, outln};
 use crate::support::{evidence, playable, solution, source, state, trace};
-use clap::Args;
+use clap::{Args, value_parser};
+use raftbank::base::MAX_SERVERS;
 use raftbank::base::verdict::Verdict;
 use raftbank::scenario::library::{Chapter, core_path};
-use raftbank::scenario::to_text;
+use raftbank::scenario::{Summary, to_text};
 use raftbank::sim::run::{Finding, link};
-use raftbank::sim::{Replay, Run, Simulation};
+use raftbank::sim::{Config, Replay, Run, Simulation};
 use raftbank::trace::{EventId, line};
 use raftbank::why::{self, Question};
+use raftbank_engine::payment_file::is_payment_file;
 use std::error::Error;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -22,6 +24,13 @@ use std::process::ExitCode;
 /// The exit code that clap uses too.
 const BAD_ARGUMENTS: u8 = 2;
 
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "it has settings of its own, and --servers and --balance are for a file of payments. In a \
+     scenario, write 'cluster servers=3 balance=10'"
+)]
+struct SettingsOfOwn;
+
 #[derive(Args)]
 pub struct Arguments {
     /// A run as the page exports it, a link to one, a file with a scenario or with lines of 'from to
@@ -29,6 +38,12 @@ pub struct Arguments {
     /// solved challenge is graded again.
     #[arg(value_name = "FILE or LINK", required_unless_present_any = ["list", "link"])]
     file: Option<String>,
+    /// Sets the number of servers for a file of payments, from 1 to 9. The default is 5.
+    #[arg(long, value_name = "NUMBER", value_parser = value_parser!(u8).range(1..=i64::from(MAX_SERVERS)))]
+    servers: Option<u8>,
+    /// Sets the balance with which each account of a file of payments opens. The default is 100.
+    #[arg(long, value_name = "AMOUNT", value_parser = value_parser!(u64).range(..=1_000_000_000_000))]
+    balance: Option<u64>,
     /// Prints every event with the state of its server, as lines of JSON.
     #[arg(long)]
     trace: bool,
@@ -81,6 +96,10 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     match play(file, arguments) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
+        Err(why) if why.is::<SettingsOfOwn>() => {
+            errln!("{}: {why}", display_name(file));
+            ExitCode::from(BAD_ARGUMENTS)
+        }
         Err(why) => {
             errln!("{}: {why}", display_name(file));
             ExitCode::FAILURE
@@ -104,11 +123,14 @@ fn list() {
 /// Plays what the argument names. Returns true if every run passed.
 fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
     let (text, options) = playable::read(file)?;
+    if (arguments.servers.is_some() || arguments.balance.is_some()) && !is_payment_file(&text) {
+        return Err(SettingsOfOwn.into());
+    }
     if let Some(code) = options.solution {
         return grade(&text, &code, arguments);
     }
-    let opened = Opened::of(file, &text)?;
-    let count = opened.runs.len();
+    let opened = Opened::of(file, &text, arguments.bank())?;
+    let count = opened.parts.len();
     let quiet = arguments.is_quiet();
 
     // A lesson can have several runs. Output for other programs has room for only one.
@@ -147,6 +169,16 @@ fn grade(text: &str, code: &str, arguments: &Arguments) -> Result<bool, Box<dyn 
 }
 
 impl Arguments {
+    /// Returns the settings for a file of payments.
+    fn bank(&self) -> Config {
+        let usual = Config::default();
+        Config {
+            servers: self.servers.unwrap_or(usual.servers),
+            opening_balance: self.balance.unwrap_or(usual.opening_balance),
+            ..usual
+        }
+    }
+
     fn writes_files(&self) -> bool {
         self.state.is_some() || self.evidence.is_some()
     }
@@ -157,59 +189,71 @@ impl Arguments {
     }
 }
 
-/// Replays one run and prints the requested output. Returns true if no invariant was violated.
+/// Prints the requested output of one run. Returns true if no invariant was violated.
 fn play_run(
     opened: &Opened,
     index: usize,
     text: &str,
     arguments: &Arguments,
 ) -> Result<bool, Box<dyn Error>> {
-    // Events are printed during the replay, because the trace keeps only the latest ones.
+    let part = &opened.parts[index];
+    let quiet = arguments.is_quiet();
+    if let Some(introduction) = &opened.introduction {
+        print_line(introduction.clone(), quiet);
+    }
+    if let Part::Played(played) = part
+        && !quiet
+    {
+        played.transcript.iter().for_each(|line| outln!("{line}"));
+    }
+    if let Some(note) = &opened.engine_note {
+        print_line(note.clone(), quiet);
+    }
+
+    // Events are printed during a replay, because the trace keeps only the latest ones.
     let print = match arguments {
         Arguments { trace: true, .. } => Some(trace::print_after as Print),
         Arguments { lines: true, .. } => Some(print_lines_after as Print),
         _ => None,
     };
-    let (run, transcript) = &opened.runs[index];
-    let quiet = arguments.is_quiet();
-    if let Some(introduction) = &opened.introduction {
-        print_line(introduction.clone(), quiet);
-    }
-    if !quiet {
-        transcript.iter().for_each(|line| outln!("{line}"));
-    }
-    if let Some(note) = &opened.engine_note {
-        print_line(note.clone(), quiet);
-    }
-    let replay = replay(run, print, opened.is_stored)?;
-    let simulation = replay.simulation();
-    if opened.is_stored
-        && let Some(note) = replay.engine_note()
-    {
-        print_line(note, quiet);
-    }
-    // An engine revision is a version of the simulator's behaviour, and a stored run may replay on
-    // an older one. It is exported as it replayed here.
-    let name = run.name.clone();
-    let look = run.look.clone();
-    let run = Run { name, look, seal: replay.seal(), ..simulation.to_run() };
+    let needs_seal = arguments.link.is_some() && !opened.is_lesson;
+    let replayed: Replayed;
+    let (simulation, summary, replay) = match part {
+        Part::Stored(run) => {
+            replayed = reopen(run, print)?;
+            replayed.replay.engine_note().into_iter().for_each(|note| print_line(note, quiet));
+            (replayed.replay.simulation(), &replayed.summary, Some(&replayed.replay))
+        }
+        Part::Played(played) if print.is_some() || needs_seal => {
+            replayed = replay(played.simulation.to_run(), print)?;
+            (&played.simulation, &played.summary, Some(&replayed.replay))
+        }
+        Part::Played(played) => (&played.simulation, &played.summary, None),
+    };
+
+    // A stored run may replay on an older revision of the engine, and is exported as it did here.
+    let export = || {
+        let run = Run { seal: replay.and_then(Replay::seal), ..simulation.to_run() };
+        match part {
+            Part::Stored(stored) => {
+                Run { name: stored.name.clone(), look: stored.look.clone(), ..run }
+            }
+            Part::Played(_) => run,
+        }
+    };
     if arguments.text {
-        terminal::print(&to_text(&run, &opened.claim)?);
+        terminal::print(&to_text(&export(), &opened.claim)?);
     }
     if let Some(address) = &arguments.link {
-        let code = if opened.is_lesson { link::write_text(text) } else { link::write(&run) };
+        let code = if opened.is_lesson { link::write_text(text) } else { link::write(&export()) };
         outln!("{address}#{}={code}", link::KEY);
         return Ok(true);
     }
 
     // The rest reports the state at the end.
-    if opened.is_stored {
-        let balances = simulation.checkers().committed().balances().iter();
-        let balances: Vec<_> =
-            balances.map(|(account, amount)| format!("{account} {amount}")).collect();
-        print_line(format!("balances: {}", balances.join(", ")), quiet);
-    }
-    let clean = print_verdict(&replay, quiet);
+    print_summary(summary, opened.ends_with_check && !quiet, quiet);
+    let clean =
+        print_checks(simulation, quiet) & replay.is_none_or(|replay| print_seal(replay, quiet));
     if let Some(folder) = &arguments.state {
         print_line(state::write(simulation.world(), folder)?, quiet);
     }
@@ -228,16 +272,28 @@ fn print_lines_after(seen: EventId, simulation: &Simulation) -> EventId {
     simulation.trace().last_id()
 }
 
-/// Prints the checkers' verdict and compares the seal. Returns true if both are fine. With `quiet`,
-/// prints to standard error.
-fn print_verdict(replay: &Replay, quiet: bool) -> bool {
-    let simulation = replay.simulation();
+/// Prints the balances unless they have just been shown, the payments, and the servers that differ.
+fn print_summary(summary: &Summary, has_balances: bool, quiet: bool) {
+    if !has_balances {
+        print_line(format!("balances: {}", summary.balances), quiet);
+    }
+    print_line(summary.payments.clone(), quiet);
+    summary.servers.iter().for_each(|line| print_line(line.clone(), quiet));
+}
+
+/// Prints the checkers' verdict, and returns true if no invariant was violated.
+fn print_checks(simulation: &Simulation, quiet: bool) -> bool {
     let events = simulation.trace().last_id().0;
     let now = simulation.world().now();
     print_line(format!("{events} events by {now}"), quiet);
     for violation in simulation.checkers().violations() {
         print_line(format!("violated: {violation}"), quiet);
     }
+    simulation.checkers().is_clean()
+}
+
+/// Compares the seal, and returns false if the run did not play as it was recorded.
+fn print_seal(replay: &Replay, quiet: bool) -> bool {
     let verdict = replay.verdict();
     match (verdict, replay.finding()) {
         (Verdict::Holds, _) => print_line("sealed: every event is as it was".to_owned(), quiet),
@@ -249,7 +305,7 @@ fn print_verdict(replay: &Replay, quiet: bool) -> bool {
         }
         _ => {}
     }
-    simulation.checkers().is_clean() && verdict != Verdict::Broken
+    verdict != Verdict::Broken
 }
 
 fn print_line(line: String, to_stderr: bool) {

@@ -8,7 +8,7 @@
 use super::source;
 use super::terminal::Progress;
 use raftbank::input::{Kind, Link};
-use raftbank::scenario::{Player, Preparation, Scenario, ScenarioError, Statement};
+use raftbank::scenario::{Past, Player, Preparation, Scenario, ScenarioError, Statement, Summary};
 use raftbank::sim::{Config, Replay, Run, RunError, Simulation};
 use raftbank::trace::EventId;
 use raftbank_engine::payment_file;
@@ -28,14 +28,14 @@ fn is_link(argument: &str) -> bool {
 
 /// The runs that a file or link contains, and what is known about their source.
 pub struct Opened {
-    /// At least one, each with its transcript.
-    pub runs: Vec<(Run, Vec<String>)>,
+    /// At least one.
+    pub parts: Vec<Part>,
     /// The first line of the run's scenario text, which says what it shows.
     pub claim: String,
     /// A line that says how a file of payments was read.
     pub introduction: Option<String>,
-    /// True for a run that was saved, false for a scenario.
-    pub is_stored: bool,
+    /// Whether the transcript ends with the balances.
+    pub ends_with_check: bool,
     /// True for a scenario with steps or a goal. Its link holds its text instead of its run.
     pub is_lesson: bool,
     /// The reason why a scenario plays on an older engine revision.
@@ -44,15 +44,31 @@ pub struct Opened {
     pub failure: Option<ScenarioError>,
 }
 
+/// One run of a file.
+pub enum Part {
+    /// A run that was saved. Only a replay shows what happens in it.
+    Stored(Box<Run>),
+    Played(Box<Played>),
+}
+
+/// A run of a scenario, which has been played under the checkers already.
+pub struct Played {
+    pub simulation: Simulation,
+    pub transcript: Vec<String>,
+    pub summary: Summary,
+}
+
 impl Opened {
-    /// Reads a run, or plays a scenario. `text` is the content of the argument `file`.
-    pub fn of(file: &str, text: &str) -> Result<Self, Box<dyn Error>> {
+    /// Reads a run, or plays a scenario. `text` is the content of the argument `file`. A file of
+    /// payments is played in a bank with the settings `bank`.
+    pub fn of(file: &str, text: &str, bank: Config) -> Result<Self, Box<dyn Error>> {
         if payment_file::is_payment_file(text) {
-            let opened = play_scenario(payment_file::translate(text, Config::default())?)?;
+            let reading = payment_file::read(text)?;
+            let opened = play_scenario(reading.scenario(bank)?, &reading.lines())?;
             return Ok(Self { introduction: Some(opened.claim.clone()), ..opened });
         }
         if Kind::of(text) != Kind::Run {
-            return Ok(play_scenario(Scenario::parse(text)?)?);
+            return Ok(play_scenario(Scenario::parse(text)?, &[])?);
         }
         let origin = if is_link(file) { "a link".to_owned() } else { source::name(file) };
         let claim = format!("The run of {origin}.");
@@ -60,12 +76,11 @@ impl Opened {
     }
 
     pub fn stored(run: Run, claim: String) -> Self {
-        let runs = vec![(run, Vec::new())];
         Self {
-            runs,
+            parts: vec![Part::Stored(Box::new(run))],
             claim,
             introduction: None,
-            is_stored: true,
+            ends_with_check: false,
             is_lesson: false,
             engine_note: None,
             failure: None,
@@ -73,11 +88,9 @@ impl Opened {
     }
 }
 
-/// Plays a scenario as far as it goes.
-fn play_scenario(scenario: Scenario) -> Result<Opened, ScenarioError> {
-    let is_lesson = scenario
-        .statements()
-        .any(|(_, statement)| matches!(statement, Statement::Step(_) | Statement::Goal(_)));
+/// Plays a scenario as far as it goes. `lines` has the line of each payment in a file of payments.
+fn play_scenario(scenario: Scenario, lines: &[usize]) -> Result<Opened, ScenarioError> {
+    let is_lesson = scenario.is_lesson();
     let ends_with_check = matches!(scenario.statements().last(), Some((_, Statement::Check)));
     let claim = scenario.claim.clone();
     let mut preparation = Preparation::new(scenario, u64::MAX);
@@ -94,18 +107,19 @@ fn play_scenario(scenario: Scenario) -> Result<Opened, ScenarioError> {
     if !is_lesson && !ends_with_check && failure.is_none() {
         players.iter_mut().for_each(Player::note_unanswered);
     }
-    let runs: Vec<_> = players
-        .iter_mut()
-        .map(|player| (player.simulation().to_run(), player.take_output()))
-        .collect();
-    if runs.is_empty() {
+    let part = |mut player: Player| {
+        let (transcript, summary) = (player.take_output(), player.summary(lines));
+        Part::Played(Box::new(Played { simulation: player.into_simulation(), transcript, summary }))
+    };
+    let parts: Vec<_> = players.into_iter().map(part).collect();
+    if parts.is_empty() {
         return Err(failure.expect("a scenario that was read sets up a cluster, or fails to"));
     }
     Ok(Opened {
-        runs,
+        ends_with_check: ends_with_check && failure.is_none() && parts.len() == 1,
+        parts,
         claim,
         introduction: None,
-        is_stored: false,
         is_lesson,
         engine_note,
         failure,
@@ -115,34 +129,52 @@ fn play_scenario(scenario: Scenario) -> Result<Opened, ScenarioError> {
 /// A function that prints the events after an id, and returns the last id.
 pub type Print = fn(EventId, &Simulation) -> EventId;
 
-/// Replays a run to its end. A stored one may need an older revision of the engine.
-pub fn replay(run: &Run, print: Option<Print>, is_stored: bool) -> Result<Replay, RunError> {
-    let mut run = run.clone();
-    if is_stored {
-        // Opening may restart on another engine revision, so print events only in a second replay.
-        let opened = finish(run.clone().open()?, None);
-        if print.is_none() {
-            return opened;
-        }
-        if let Ok(opened) = opened {
-            run.config = opened.simulation().world().config().clone();
-        }
+/// A run that has been replayed to its end.
+pub struct Replayed {
+    pub replay: Replay,
+    pub summary: Summary,
+}
+
+/// Replays a run that was saved. It may need an older revision of the engine.
+pub fn reopen(run: &Run, print: Option<Print>) -> Result<Replayed, RunError> {
+    // Opening may restart on another engine revision, so print events only in a second replay.
+    let opened = finish(run.clone().open()?, None);
+    if print.is_none() {
+        return opened;
     }
-    // This replay also computes the seal, a checksum of the run's events.
+    let mut run = run.clone();
+    if let Ok(opened) = opened {
+        run.config = opened.replay.simulation().world().config().clone();
+    }
+    replay(run, print)
+}
+
+/// Replays a run, and computes its seal, a checksum of its events.
+pub fn replay(run: Run, print: Option<Print>) -> Result<Replayed, RunError> {
     finish(run.replay_sealing()?, print)
 }
 
 /// Advances a replay to its end, and lets `print` see the events before each step.
-fn finish(mut replay: Replay, print: Option<Print>) -> Result<Replay, RunError> {
+fn finish(mut replay: Replay, print: Option<Print>) -> Result<Replayed, RunError> {
     let mut progress = Progress::start("replaying");
     let mut seen = EventId(0);
+    let mut past = Past::default();
+    past.update(replay.simulation());
     loop {
         for _ in 0..STEPS_PER_UPDATE {
             if let Some(print) = print {
                 seen = print(seen, replay.simulation());
             }
-            if replay.advance_once()? {
-                return Ok(replay);
+            let turn = replay.simulation().world().turn();
+            let has_ended = replay.advance_once()?;
+            let has_restarted = replay.simulation().world().turn() < turn;
+            if has_restarted {
+                past = Past::default();
+            }
+            past.update(replay.simulation());
+            if has_ended {
+                let summary = Summary::of(replay.simulation().world(), &past, &[]);
+                return Ok(Replayed { replay, summary });
             }
         }
         progress.update(replay.progress());

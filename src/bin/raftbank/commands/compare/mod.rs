@@ -7,13 +7,14 @@
 mod json;
 mod text;
 
-use crate::support::open_run::{Opened, STEPS_PER_UPDATE, display_name, replay};
+use crate::support::open_run::{Opened, Part, STEPS_PER_UPDATE, display_name, reopen};
 use crate::support::terminal::{Progress, errln, outln};
 use crate::support::{playable, solution};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::input::LinkOptions;
 use raftbank::nakamoto::{Comparison, Settings, SettingsError};
+use raftbank::sim::Config;
 use raftbank::sim::Simulation;
 use std::error::Error;
 use std::num::NonZeroUsize;
@@ -96,19 +97,22 @@ fn open(
     // run.
     let opened = match &link.solution {
         Some(code) => Opened::stored(solution::grade(text, code)?.run, String::new()),
-        None => Opened::of(&arguments.file, text)?,
+        None => Opened::of(&arguments.file, text, Config::default())?,
     };
     if let Some(failure) = opened.failure {
         return Err(failure.into());
     }
     let part = arguments.part.get();
-    let count = opened.runs.len();
+    let count = opened.parts.len();
     let missing = || format!("there is no run {part}: the last is run {count}");
-    let (run, _) = opened.runs.get(part - 1).ok_or_else(missing)?;
+    let chosen = opened.parts.into_iter().nth(part - 1).ok_or_else(missing)?;
     if count > 1 {
         errln!("run {part} of {count}; --part selects another");
     }
-    let replay = replay(run, None, opened.is_stored)?;
+    let replay = match chosen {
+        Part::Played(played) => return Ok(played.simulation),
+        Part::Stored(run) => reopen(&run, None)?.replay,
+    };
     if replay.verdict() == Verdict::Broken {
         errln!("The run does not replay as it was recorded. This compares the replay.");
     }
