@@ -29,6 +29,10 @@ impl RunKind {
         matches!(self, Self::Own)
     }
 
+    pub(crate) fn is_payments(&self) -> bool {
+        matches!(self, Self::Imported(run) if run.origin == Origin::Payments)
+    }
+
     pub(crate) fn lesson(&self) -> Option<&LessonPlayer> {
         if let Self::Lesson(player) = self { Some(player) } else { None }
     }

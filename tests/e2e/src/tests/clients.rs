@@ -51,14 +51,19 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
 /// balances until the network heals.
 pub async fn a_file_plays_and_a_server_falls_behind(page: &Page) {
     page.client_card("Bob, 100").appears().await;
-    page.drop_file("0 1 30\n2 9 12").await;
+    page.drop_file("0 1 30\n2 1 1.5").await;
     page.sidebar().shows("Line 2").await;
-    page.drop_file("0 1 30\n2 1 12").await;
+    let header = "Payments to replay from the lab,,\nTarget account,Source account,Amount to pay";
+    page.drop_file(&format!("{header}\nBen,Ann,$30.00\nAnn,Cy,$900.00\nBen,Cy,$12.00")).await;
     page.client_card("Bob, 142").appears().await;
-    page.sidebar().shows("count from 0").await;
-    page.region("Blockchain").named("Block 3").appears().await;
+    page.sidebar().shows("2 paid, 1 refused (line 4)").await;
+    page.sidebar().shows("Ben is Bob").await;
+    page.sidebar().button("Watch it from the start").click().await;
+    page.client_card("Bob, 100").appears().await;
 
     page.set_real_time_speed().await;
+    page.sidebar().shows("2 paid, 1 refused (line 4)").await;
+    page.region("Blockchain").named("Block 3").appears().await;
     page.server("S3").click().await;
     page.find("menuitem", "Cut off").click().await;
     page.action("Pay Bob 10").click().await;

@@ -10,7 +10,7 @@ use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
     ButtonStyle, Claim, Footer, FooterButton, Headline, Suggestion, Title, Tone, violation,
 };
-use crate::model::command::Command;
+use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::lies::{is_accused, liars};
 use crate::model::queries::repair::is_damaged;
 use crate::platform::address::Display;
@@ -112,6 +112,10 @@ impl BankState {
         self.title = title_of(run, input);
         let warning = run.warning.clone().map(|warning| ("Careful.", warning));
         self.remark = warning.or(run.caption.clone().map(|caption| ("", caption)));
+        if input.kind.is_payments() && self.way_out.is_none() {
+            let again = Command::Story(LessonCommand::Again);
+            self.way_out = Some(Suggestion::new(Icon::Play, "Watch it from the start", "", again));
+        }
 
         let button =
             |name: &str, command| vec![FooterButton::new(name, ButtonStyle::Button, command)];

@@ -3,6 +3,7 @@
 pub use crate::model::command::settings::Field;
 pub use crate::text::decimal::{decimal, parse_decimal};
 
+use super::opening_payments;
 use raftbank_bank::base::random::{Ppm, percent};
 use raftbank_bank::base::{MAX_CLIENTS, MAX_SERVERS, Span, SpanError};
 use raftbank_bank::chain::MAX_DIFFICULTY;
@@ -202,7 +203,7 @@ impl Form {
         let mut base = config.clone();
         let texts = Field::ALL.map(|(field, _, scale, _)| match field.number(&mut base) {
             Some(number) => decimal(number.get(), scale),
-            None => config.history.clone(),
+            None => opening_payments::text(&config.history),
         });
         Self { texts, base }
     }
@@ -222,7 +223,15 @@ impl Form {
         if errors.is_empty() {
             // All that can still be wrong with the network is the order of its delays.
             for error in config.validate_new() {
-                errors.extend(Field::of_error(&error).map(|field| (field, sentence(&error.why))));
+                let Some(field) = Field::of_error(&error) else { continue };
+                let typed = self.text(Field::History);
+                let why = match field {
+                    Field::History => {
+                        opening_payments::refusal(typed, &config).unwrap_or(error.why)
+                    }
+                    _ => error.why,
+                };
+                errors.push((field, sentence(&why)));
             }
         }
         if errors.is_empty() { Ok(config) } else { Err(errors) }
@@ -231,7 +240,10 @@ impl Form {
     /// Parses each field by itself. A setting whose text is no number keeps its value.
     pub(super) fn parse(&self) -> (Config, Errors) {
         let (mut config, mut errors) = (self.base.clone(), Errors::new());
-        config.history = self.text(Field::History).to_owned();
+        match opening_payments::to_store(self.text(Field::History), &self.base.history) {
+            Ok(history) => config.history = history,
+            Err(error) => errors.push((Field::History, sentence(&error.to_string()))),
+        }
         for (field, ..) in Field::ALL {
             if let Err(error) = self.parse_into(field, &mut config) {
                 errors.push((field, sentence(&error.to_string())));

@@ -12,6 +12,7 @@ pub(crate) mod component;
 pub(crate) mod draft;
 pub(crate) mod edits;
 pub(crate) mod form;
+mod opening_payments;
 pub(crate) mod preset;
 pub(crate) mod section;
 mod timers;

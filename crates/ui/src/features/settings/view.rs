@@ -86,6 +86,8 @@ pub(crate) struct Row {
 pub(crate) struct FieldView {
     pub field: Field,
     pub text: String,
+    /// How the text is read, unless that is plain.
+    pub note: Option<String>,
     pub refusal: Option<Refusal>,
 }
 
@@ -190,7 +192,9 @@ impl Draft {
             }
             _ => None,
         };
-        FieldView { field, text: texts.text(field).to_owned(), refusal: refusal.cloned() }
+        let text = texts.text(field);
+        let note = if field == Field::History { super::opening_payments::note(text) } else { None };
+        FieldView { field, text: text.to_owned(), note, refusal: refusal.cloned() }
     }
 
     fn pending(&self, texts: &Form, context: &Context) -> Pending {

@@ -10,7 +10,7 @@ pub enum LessonCommand {
     Answer(usize),
     /// Leaves the lesson and keeps its bank for free play.
     Free,
-    /// Restarts the challenge.
+    /// Restarts the challenge, or plays a file of payments from its start.
     Again,
     Hint,
     /// Plays the challenge's solution.

@@ -9,7 +9,7 @@ use crate::features::sidebar::rescue;
 use crate::features::timeline::Speed;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::{Tab, WorkspaceCommand};
-use crate::model::command::{Command, CompareCommand, Download, SearchCommand};
+use crate::model::command::{Command, CompareCommand, Download, LessonCommand, SearchCommand};
 use crate::model::hand_in::Delivery;
 use crate::model::selection::Panel;
 use crate::model::share_options::ShareEdit;
@@ -175,6 +175,9 @@ impl Controller {
             Command::Learn => self.open_learn(),
             Command::Lesson(name) => self.begin_lesson(name),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
+            Command::Story(LessonCommand::Again) if self.session.run.kind.is_payments() => {
+                self.watch_payments();
+            }
             Command::Story(command) => self.lesson_command(command),
             Command::ShowText => self.show_text(),
             Command::EditLesson => self.edit_lesson(),

@@ -12,6 +12,7 @@ use crate::runtime::session::{LoadTicket, Session};
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::run::InitialView;
+use raftbank_sim::sim::run::MAX_CAPTION;
 
 impl Controller {
     /// Changes the session, and resets the screen if another run is shown afterwards.
@@ -90,8 +91,12 @@ impl Controller {
     pub(crate) fn run_for_export(&self) -> Run {
         let kind = &self.session.run.kind;
         let name = kind.name().map(str::to_owned);
-        let caption =
-            kind.description().and_then(|imported| imported.caption.as_deref()).map(str::to_owned);
+        let caption = kind.description().and_then(|imported| imported.caption.as_deref());
+        // The result of a file of payments can be longer than a run has room for.
+        let caption = caption.map(|caption| match caption.chars().count() {
+            ..=MAX_CAPTION => caption.to_owned(),
+            _ => caption.chars().take(MAX_CAPTION - 1).chain(['…']).collect(),
+        });
         let chosen = match self.screen.state.look.selection {
             Some(Selection::Server(server)) => Some(server),
             _ => None,

@@ -65,6 +65,9 @@ fn field(view: &FieldView, edit: &Edit) -> Html {
                 <input id={field.id()} class="field" inputmode="decimal" autocomplete="off" value={view.text.clone()} {oninput}
                     aria-invalid={is_invalid} aria-describedby={error_id.clone()} />
             }
+            if let Some(note) = &view.note {
+                <p role="status">{ note }</p>
+            }
             if let Some(Refusal { why, cure, .. }) = &view.refusal {
                 <p id={error_id.clone()} class="wrong" role="alert">{ why }<super::ScrollTo id={error_id} /></p>
                 if let Some(cure) = cure {

@@ -62,6 +62,32 @@ fn a_server_that_is_cut_off_keeps_the_files_balances_until_the_heal() {
 }
 
 #[test]
+fn a_files_result_names_the_refused_lines_and_can_be_watched_from_its_start() {
+    let mut tab = with_file("Rent,,\nAnn,Ben,10\nAnn,Cy,500\nAnn,Ben,5");
+    for _ in 0..2 {
+        let sidebar = tab.view().sidebar;
+        assert!(sidebar.contains("3 payments: 2 paid, 1 refused (line 3)."), "{sidebar}");
+        assert!(sidebar.contains("Ann is Alice") && sidebar.contains("Line 1 is skipped"));
+        tab.reload();
+    }
+    let paid_by_alice =
+        |tab: &Tab| 50 - tab.controller.simulation().checkers().committed().balances()[0].1;
+    tab.press("Watch it from the start");
+    assert_eq!(paid_by_alice(&tab), 0);
+    tab.wait(30);
+    assert_eq!(paid_by_alice(&tab), 15);
+}
+
+#[test]
+fn a_file_with_a_long_result_survives_a_reload() {
+    let name = |number: usize| format!("{}{number}", "Savings account ".repeat(3));
+    let rows: String = (0..7).map(|number| format!("{},{},1\n", name(number), name(7))).collect();
+    let mut tab = with_file(&rows);
+    tab.reload();
+    assert!(tab.view().sidebar.contains("7 payments: 7 paid"));
+}
+
+#[test]
 fn a_server_that_is_down_has_no_balances_and_its_open_menu_keeps_its_rows() {
     let mut tab = with_file("A B 1");
     tab.send(Command::ServerMenu(ServerMenuCommand::Open(third())));

@@ -68,6 +68,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("a new version in Compare", &[COMPARE], &[NewVersion, Press("Go on")]),
     flow("a search", PAID, &[SEARCH, Press("Close")]),
     flow("a file of payments", PAID, &[Do("drop payments", |tab| tab.controller.session.run.kind.is_own().then(|| Command::Import("A B 5".to_owned()))), PAY, Press("Keep this one")]),
+    flow("watching a file of payments", PAID, &[Do("drop payments", |tab| tab.controller.session.run.kind.is_own().then(|| Command::Import("A B 5".to_owned()))), Press("Watch it from the start")]),
     flow("a receipt", PAID, &[RECEIPT, Press("Close")]),
 ];
 
