@@ -99,34 +99,43 @@ impl Names {
         (is_row_of_table && !self.is_doubtful(row)) || begins_with_accounts || begins_with_name
     }
 
+    /// Whether a row may be meant as a payment, even a mistyped one.
     fn may_be_payment(&self, row: &Row) -> bool {
         let (cells, words) = (row.filled(), row.words());
-        let has_number = words.iter().any(|word| is_numeric(word));
-        // A slip may have joined the cells, as in `Alice Bob10`, or put a letter into the amount.
+        let is_padded = row.is_delimited() && row.cells.len() >= 3;
+        let lacks_a_cell = is_padded && cells.len() == 2;
+
+        // The file's accounts give a payment away, even if a slip has joined its cells: `Alice Bob10`.
         let names = header::words(&row.content).into_iter();
         let names = names.filter(|word| self.is_known_name(row, word)).count();
         let has_digit = row.content.contains(|letter: char| letter.is_ascii_digit());
-        let has_spoiled_amount =
-            matches!(cells[..], [_, _, third] if third.starts_with(char::is_numeric));
         let ends_with_payment = matches!(words[..], [.., from, to, amount]
             if self.may_be_account(row, from) && self.may_be_account(row, to) && is_numeric(amount));
-        if self.is_plainly_payment(row) || ends_with_payment || (has_digit && names >= 2) {
+        if self.is_plainly_payment(row)
+            || ends_with_payment
+            || (has_digit && names >= 2)
+            || (lacks_a_cell && names > 0)
+        {
             return true;
         }
-        if !has_title_word(&row.content) {
-            let lacks_a_cell = row.is_delimited() && row.cells.len() >= 3 && cells.len() == 2;
-            let is_one_cell = row.is_delimited() && row.cells.len() >= 3 && cells.len() == 1;
-            return lacks_a_cell
-                || has_spoiled_amount
-                || (has_number && !is_one_cell)
-                || (cells.len() == 3 && names > 0);
+
+        // `Test case 1` could only be a payment among accounts of the file's own, written alike.
+        if has_title_word(&row.content) {
+            return parties(row).is_some_and(|parties| {
+                let mut others = self.rows.keys().filter(|other| !parties.map(key).contains(other));
+                let stands_out =
+                    row.is_irregular || others.all(|other| accounts::is_of_bank(other));
+                !(self.is_isolated(row) && stands_out)
+            });
         }
-        // `Test case 1` could only be a payment in a file with accounts of its own.
-        parties(row).is_some_and(|names| {
-            let mut others = self.rows.keys().filter(|other| !names.map(key).contains(other));
-            !row.is_irregular
-                && !(self.is_isolated(row) && others.all(|other| accounts::is_of_bank(other)))
-        })
+
+        // Any other row with a number, or with a payment's cells, may name accounts of its own.
+        let is_one_cell = is_padded && cells.len() == 1;
+        let has_number = words.iter().any(|word| is_numeric(word));
+        match cells[..] {
+            [_, _, third] => has_number || names > 0 || third.starts_with(char::is_numeric),
+            _ => lacks_a_cell || (has_number && !is_one_cell),
+        }
     }
 
     /// Whether a row names no account of the bank, and none that another row has.

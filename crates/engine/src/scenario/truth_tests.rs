@@ -1,6 +1,6 @@
 //! Tests that each line of a transcript is true where it stands, and that a run is summed up truly.
 
-use super::{Player, Scenario, Summary, parse_action, play, play_exactly, prepare};
+use super::{Player, Scenario, Summary, parse_action, play, play_exactly, prepare_exactly};
 use raftbank_bank::bank::Outcome;
 use raftbank_bank::base::random::stream;
 use raftbank_bank::base::{Endpoint, Index, Revision};
@@ -26,8 +26,9 @@ fn summary(text: &str) -> Summary {
     player(text).summary(&[])
 }
 
+#[allow(clippy::disallowed_methods, reason = "the failure must outlast the older revisions too")]
 fn error(text: &str) -> String {
-    play(&Scenario::parse(text).unwrap()).err().expect(text).message
+    play(&Scenario::parse(text).unwrap()).expect_err(text).message
 }
 
 /// What the trace says, read without the checkers.
@@ -169,7 +170,7 @@ fn homework_of_an_earlier_release_keeps_its_right_answer() {
     );
     let right = |revision| {
         let scenario = Scenario::parse(&text).unwrap().for_work_of(revision).unwrap();
-        prepare(&scenario).unwrap().steps[0].question.as_ref().unwrap().right
+        prepare_exactly(&scenario).unwrap().steps[0].question.as_ref().unwrap().right
     };
     assert_eq!([right(Revision::CURRENT), right(Revision(7))], [0, 1]);
 }
@@ -278,7 +279,8 @@ fn forbidding_an_action_on_the_leader_follows_the_leadership() {
             .contains("'crash S2' isn't allowed")
     );
     let playback =
-        prepare(&Scenario::parse(&challenge(&format!("{handed_over}crash S1"))).unwrap()).unwrap();
+        prepare_exactly(&Scenario::parse(&challenge(&format!("{handed_over}crash S1"))).unwrap())
+            .unwrap();
 
     let start = player("cluster servers=3 leader=S1");
     let attempt =
