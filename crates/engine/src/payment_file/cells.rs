@@ -12,6 +12,9 @@ const VOTING_LINES: usize = 50;
 /// The number of lines over which a quoted cell may run, as a wrapped heading does.
 const CELL_LINES_MAX: usize = 5;
 
+/// The number of characters that are read in a line. A spreadsheet may add 16,384 empty cells.
+const LINE_LENGTH_MAX: usize = 20_000;
+
 /// The characters that separate cells, besides spaces.
 const DELIMITERS: [char; 4] = ['\t', ';', '|', ','];
 
@@ -137,6 +140,11 @@ fn records(text: &str) -> impl Iterator<Item = (usize, String)> {
                 record = format!("{record} {line}");
             }
         }
+
+        // The ellipsis spoils a line that is cut short, unless it falls into a comment.
+        if let Some((end, _)) = record.char_indices().nth(LINE_LENGTH_MAX) {
+            record.replace_range(end.., "…");
+        }
         Some((number, record))
     })
 }
@@ -159,6 +167,7 @@ impl Splitter {
             _ => &text,
         };
 
+        // A stray quote would make one cell of the rest of the line.
         if content.matches('"').count() % 2 == 1 {
             return content.replace('"', "");
         }

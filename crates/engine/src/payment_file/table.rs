@@ -136,7 +136,10 @@ impl Layout {
 
         // Otherwise the most compact row shows the columns. `Alice,,2,50` cannot, since it may be a
         // payment of 2,50 to nobody.
-        let is_model = |row: &&Row| matches!(row.filled()[..], [first, second, _] if is_number(first) || !is_number(second));
+        let is_model = |row: &&Row| match row.filled()[..] {
+            [first, second, _] => is_number(first) || !is_number(second),
+            _ => false,
+        };
         let models = rows.iter().filter(|row| !row.is_irregular).filter(is_model);
         let positions = models.filter_map(|row| <[usize; 3]>::try_from(row.positions()).ok());
         let positions = positions.min_by_key(|[.., last]| *last).unwrap_or([0, 1, 2]);

@@ -288,6 +288,13 @@ fn a_plain_file_gets_no_notes_and_its_comments_are_ignored() {
 }
 
 #[test]
+fn a_very_long_line_is_refused_unless_it_is_a_comment() {
+    let gap = " ".repeat(100_000);
+    assert_refused(&format!("A B 1\nA B 1{gap}0"), 2, "columns");
+    assert_eq!(played(&format!("A B 1 #{gap}0")), "Alice Bob 1");
+}
+
+#[test]
 fn the_number_of_payments_is_bounded() {
     let lines = |count| format!("from to amount\n{}", "A B 1\n".repeat(count));
     assert_eq!(read(&lines(0)), Err(PaymentFileError::Empty));
