@@ -1,6 +1,7 @@
 //! Lays the user's edits over a bank's settings, and finds the edit to blame for a refusal.
 
 use super::form::{Field, Form};
+use super::opening_payments::Typed;
 use super::preset::range;
 use super::timers::Timers;
 use raftbank_sim::sim::Config;
@@ -14,6 +15,8 @@ const TIMERS: [Field; 3] = [Field::ElectionMin, Field::ElectionMax, Field::Heart
 pub(super) struct Edits {
     /// The edited fields, with the newest edit last.
     texts: Vec<(Field, String)>,
+    /// The meaning of the opening payments, if they are among the texts.
+    payments: Option<Typed>,
     pub seed: Option<String>,
     /// Whether the user has asked for the timeouts that go with the delay.
     resets_timers: bool,
@@ -30,6 +33,9 @@ pub(crate) struct Refusal {
 
 impl Edits {
     pub(super) fn set(&mut self, field: Field, text: String) {
+        if field == Field::History {
+            self.payments = Some(Typed::read(&text));
+        }
         self.texts.retain(|(edited, _)| *edited != field);
         self.texts.push((field, text));
     }
@@ -146,8 +152,9 @@ impl Edits {
     fn over(&self, base: &Config) -> Form {
         let mut form = Form::of(base);
         for (field, text) in &self.texts {
-            form.set(*field, text.clone());
+            form.set_text(*field, text.clone());
         }
+        form.payments.clone_from(&self.payments);
         form
     }
 

@@ -3,7 +3,7 @@
 pub use crate::model::command::settings::Field;
 pub use crate::text::decimal::{decimal, parse_decimal};
 
-use super::opening_payments;
+use super::opening_payments::{self, Typed};
 use raftbank_bank::base::random::{Ppm, percent};
 use raftbank_bank::base::{MAX_CLIENTS, MAX_SERVERS, Span, SpanError};
 use raftbank_bank::chain::MAX_DIFFICULTY;
@@ -192,6 +192,8 @@ impl Number<'_> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Form {
     texts: [String; Field::ALL.len()],
+    /// The opening payments, once they have been edited.
+    pub(super) payments: Option<Typed>,
     base: Config,
 }
 
@@ -205,7 +207,7 @@ impl Form {
             Some(number) => decimal(number.get(), scale),
             None => opening_payments::text(&config.history),
         });
-        Self { texts, base }
+        Self { texts, payments: None, base }
     }
 
     pub fn text(&self, field: Field) -> &str {
@@ -213,6 +215,14 @@ impl Form {
     }
 
     pub fn set(&mut self, field: Field, text: String) {
+        if field == Field::History {
+            self.payments = Some(Typed::read(&text));
+        }
+        self.set_text(field, text);
+    }
+
+    /// Like [`Self::set`], but leaves [`Self::payments`] to the caller.
+    pub(super) fn set_text(&mut self, field: Field, text: String) {
         self.texts[field as usize] = text;
     }
 
@@ -224,13 +234,8 @@ impl Form {
             // All that can still be wrong with the network is the order of its delays.
             for error in config.validate_new() {
                 let Some(field) = Field::of_error(&error) else { continue };
-                let typed = self.text(Field::History);
-                let why = match field {
-                    Field::History => {
-                        opening_payments::refusal(typed, &config).unwrap_or(error.why)
-                    }
-                    _ => error.why,
-                };
+                let typed = self.payments.as_ref().filter(|_| field == Field::History);
+                let why = typed.and_then(|typed| typed.refusal(&config)).unwrap_or(error.why);
                 errors.push((field, sentence(&why)));
             }
         }
@@ -240,9 +245,10 @@ impl Form {
     /// Parses each field by itself. A setting whose text is no number keeps its value.
     pub(super) fn parse(&self) -> (Config, Errors) {
         let (mut config, mut errors) = (self.base.clone(), Errors::new());
-        match opening_payments::to_store(self.text(Field::History), &self.base.history) {
-            Ok(history) => config.history = history,
-            Err(error) => errors.push((Field::History, sentence(&error.to_string()))),
+        match self.payments.as_ref().map(|typed| typed.to_store(&self.base.history)) {
+            Some(Ok(history)) => config.history = history,
+            Some(Err(error)) => errors.push((Field::History, sentence(&error.to_string()))),
+            None => {}
         }
         for (field, ..) in Field::ALL {
             if let Err(error) = self.parse_into(field, &mut config) {

@@ -4,34 +4,46 @@
 //! but one from an earlier release may hold any text that its owner typed.
 
 use raftbank_bank::bank::history::{self, Payment};
-use raftbank_engine::payment_file::{PaymentFileError, read_opening};
+use raftbank_engine::payment_file::{PaymentFileError, Reading, read_opening};
 use raftbank_sim::sim::Config;
+use std::sync::Arc;
 
-/// Returns the field's text for a bank. If the field would read the stored text in another way than
-/// the bank does, it shows the payments that the bank has made.
+/// Returns the field's text for a bank: the payments that it has made. The stored text itself could
+/// mean something else in the field.
 pub(super) fn text(stored: &str) -> String {
-    let Ok(made) = history::parse(stored) else { return stored.to_owned() };
-    let is_read_alike =
-        read_opening(stored).is_ok_and(|reading| are_same(&reading.payments, &made));
-    if is_read_alike { stored.to_owned() } else { history::write(&made) }
+    history::parse(stored).map_or_else(|_| stored.to_owned(), |made| history::write(&made))
 }
 
-/// Returns the text to store for what was typed. The same payments are no change of the settings.
-pub(super) fn to_store(typed: &str, stored: &str) -> Result<String, PaymentFileError> {
-    let payments = read_opening(typed)?.payments;
-    let is_unchanged = history::parse(stored).is_ok_and(|made| are_same(&payments, &made));
-    Ok(if is_unchanged { stored.to_owned() } else { history::write(&payments) })
-}
+/// The meaning of a typed text. A long one takes a while to read, so it is read once, and shared.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Typed(Arc<Result<Reading, PaymentFileError>>);
 
-/// Says how the typed text is read, unless that is plain.
-pub(super) fn note(typed: &str) -> Option<String> {
-    read_opening(typed).ok().map(|reading| reading.notes.join(" ")).filter(|note| !note.is_empty())
-}
+impl Typed {
+    pub(super) fn read(text: &str) -> Self {
+        Self(Arc::new(read_opening(text)))
+    }
 
-/// Says why a bank with these settings cannot make the payments, with the line as it was typed.
-pub(super) fn refusal(typed: &str, config: &Config) -> Option<String> {
-    let opened = Config { history: String::new(), ..config.clone() }.opening().ok()?;
-    history::replay(&opened, &read_opening(typed).ok()?.payments).err().map(|why| why.to_string())
+    /// Returns the text to store in place of `stored`. The same payments are no change of the settings.
+    pub(super) fn to_store(&self, stored: &str) -> Result<String, &PaymentFileError> {
+        let payments = &self.reading()?.payments;
+        let is_unchanged = history::parse(stored).is_ok_and(|made| are_same(payments, &made));
+        Ok(if is_unchanged { stored.to_owned() } else { history::write(payments) })
+    }
+
+    /// Says how the text is read, unless that is plain.
+    pub(super) fn note(&self) -> Option<String> {
+        self.reading().ok().map(|reading| reading.notes.join(" ")).filter(|note| !note.is_empty())
+    }
+
+    /// Says why a bank with these settings cannot make the payments, with the line as it was typed.
+    pub(super) fn refusal(&self, config: &Config) -> Option<String> {
+        let opened = Config { history: String::new(), ..config.clone() }.opening().ok()?;
+        history::replay(&opened, &self.reading().ok()?.payments).err().map(|why| why.to_string())
+    }
+
+    fn reading(&self) -> Result<&Reading, &PaymentFileError> {
+        (*self.0).as_ref()
+    }
 }
 
 fn are_same(left: &[Payment], right: &[Payment]) -> bool {
@@ -57,7 +69,9 @@ mod tests {
         let table = "Rent,,\nPaid to,Paid by,Amount\nBen,Ann,$5.00\nAnn,Cy,2";
         let config = typed(table, &Config::default()).check().unwrap();
         assert_eq!(config.history, "Alice Bob 5\nCarol Alice 2");
-        assert!(note(table).unwrap().contains("Ann is Alice, Ben is Bob and Cy is Carol"));
+        assert!(
+            Typed::read(table).note().unwrap().contains("Ann is Alice, Ben is Bob and Cy is Carol")
+        );
         assert_eq!(typed(TITLED, &Config::default()).check().unwrap().history, "Alice Bob 10");
     }
 

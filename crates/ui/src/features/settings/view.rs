@@ -192,9 +192,9 @@ impl Draft {
             }
             _ => None,
         };
-        let text = texts.text(field);
-        let note = if field == Field::History { super::opening_payments::note(text) } else { None };
-        FieldView { field, text: text.to_owned(), note, refusal: refusal.cloned() }
+        let typed = texts.payments.as_ref().filter(|_| field == Field::History);
+        let note = typed.and_then(|typed| typed.note());
+        FieldView { field, text: texts.text(field).to_owned(), note, refusal: refusal.cloned() }
     }
 
     fn pending(&self, texts: &Form, context: &Context) -> Pending {
