@@ -60,11 +60,10 @@ enum Line {
         id: RequestId,
         to: Vec<ServerId>,
     },
-    /// A server mined a block, which may have been committed before anything else got a line.
+    /// A server mined a block, which was not committed before anything else got a line.
     Mined {
         server: ServerId,
         block: Block,
-        committed_by: Option<ServerId>,
     },
     /// A server committed one of the blocks just above, whose content need not be repeated.
     Committed {
@@ -135,7 +134,6 @@ impl Transcript {
 
     /// Returns the lines since the last call.
     pub(super) fn take(&mut self) -> Vec<String> {
-        // Each line is freed as it is formatted, since a mining line keeps its whole block alive.
         let text = |line| match line {
             Line::Text(text) => text,
             other => other.to_string(),
@@ -189,7 +187,7 @@ impl Transcript {
             Fact::BecameFollower(term, leader) => self.follows(server, *term, *leader),
             Fact::Mined { block, .. } => {
                 let block = block.clone();
-                self.lines.push(Line::Mined { server, block, committed_by: None });
+                self.lines.push(Line::Mined { server, block });
             }
             Fact::MiningDropped { height, .. } => {
                 self.add(format!("{server} gives up mining block {height}"));
@@ -332,14 +330,16 @@ impl Transcript {
             return;
         }
         self.committed = applied.height();
-        let is_its_line = |line: &Line| matches!(line, Line::Mined { block, .. } if block.hash() == applied.hash());
+        let is_its_line = |line: &Line| match line {
+            Line::Mined { block, .. } => block.hash() == applied.hash(),
+            _ => false,
+        };
 
         // The mining line reports the commit too, unless another line stands between the two.
-        if let Some(Line::Mined { committed_by, .. }) =
-            self.lines.last_mut().filter(|line| is_its_line(line))
+        if let Some(Line::Mined { server: miner, .. }) = self.lines.pop_if(|line| is_its_line(line))
         {
-            *committed_by = Some(server);
-            return;
+            let by = if miner == server { String::new() } else { format!(" by {server}") };
+            return self.add(format!("{miner} mines {}, committed{by}", Content(applied)));
         }
         let is_of_block =
             |line: &&Line| matches!(line, Line::Mined { .. } | Line::Committed { .. });
@@ -366,13 +366,8 @@ impl fmt::Display for Line {
                 write!(f, "{id} → {}: again", to.join(", "))
             }
             Self::Committed { server, height } => write!(f, "{server} commits block {height}"),
-            Self::Mined { server, block, committed_by } => {
-                write!(f, "{server} mines {}, ", Content(block))?;
-                match committed_by {
-                    None => f.write_str("not committed"),
-                    Some(by) if by == server => f.write_str("committed"),
-                    Some(by) => write!(f, "committed by {by}"),
-                }
+            Self::Mined { server, block } => {
+                write!(f, "{server} mines {}, not committed", Content(block))
             }
         }
     }
