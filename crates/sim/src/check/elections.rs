@@ -20,7 +20,7 @@ const MAX_KEPT: usize = 4096;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Elections {
     leaders: Map<Term, ServerId>,
-    /// For each candidate: the latest term in which it received votes, and the voters.
+    /// For each candidate: the term in which it last received a vote, and the voters.
     votes: Map<ServerId, (Term, Set<ServerId>)>,
     /// For each candidate: the latest term in which it requested votes, and its last log position.
     requests: Map<ServerId, (Term, (Term, Index))>,
@@ -43,16 +43,18 @@ impl Elections {
         self.requests.get(&candidate).filter(|(of, _)| *of == term).map(|(_, end)| *end)
     }
 
-    /// Records a vote that has reached its candidate.
-    pub fn voted(&mut self, voter: ServerId, term: Term, candidate: ServerId) {
-        let (latest, voters) = self.votes.entry(candidate).or_default();
-        if term > *latest {
-            *latest = term;
+    /// Records a vote that has reached its candidate. Only votes of the candidate's present term
+    /// count. That need not be its highest: a repair can set a server back to the cluster's term.
+    pub fn voted(&mut self, voter: ServerId, term: Term, candidate: &Replica) {
+        if term != candidate.term {
+            return;
+        }
+        let (counted_term, voters) = self.votes.entry(candidate.id).or_default();
+        if term != *counted_term {
+            *counted_term = term;
             *voters = Set::new();
         }
-        if term == *latest {
-            voters.insert(voter);
-        }
+        voters.insert(voter);
     }
 
     /// Checks that a new leader has the votes of a quorum of its membership, and that this term had

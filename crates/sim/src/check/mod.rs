@@ -249,7 +249,8 @@ impl Checkers {
             }
             EventKind::Arrived(envelope) => {
                 if let Some((voter, term, candidate)) = progress::sent_vote(envelope) {
-                    self.elections.voted(voter, term, candidate);
+                    self.replica(candidate);
+                    self.elections.voted(voter, term, &self.replicas[&candidate]);
                 }
             }
             EventKind::Acted(action) => match action.kind() {

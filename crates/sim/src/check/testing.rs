@@ -115,6 +115,7 @@ impl TestTrace {
 
     /// Elects a server with the votes of `voters`.
     pub fn wins(&mut self, server: u8, term: u64, voters: &[u8]) -> &mut Self {
+        self.fact(server, Fact::BecameCandidate(Term(term)));
         for voter in voters {
             self.event(EventKind::Arrived(vote(*voter, term, server)));
         }

@@ -11,7 +11,7 @@ fn two_leaders_of_one_term_violate_election_safety() {
     let message = trace.assert_violates(&[ElectionSafety]);
     assert_eq!(message, "S2 was elected in term 3, which S1 had won already");
     let violation = trace.checkers.violations().next().expect("it was just seen");
-    assert_eq!((violation.event.0, violation.at.0), (20, 20_000));
+    assert_eq!((violation.event.0, violation.at.0), (24, 24_000));
 }
 
 /// A leader needs the votes of a quorum of the membership in its own log.

@@ -54,9 +54,9 @@ fn the_first_violation_is_kept_and_the_rest_counted() {
     trace.assert_violates(&[ElectionSafety]);
     let ruling = trace.checkers.verdicts().next().expect("the first property");
     assert_eq!((ruling.checked, ruling.violations), (3, 2));
-    assert_eq!(ruling.violation.map(|violation| violation.event.0), Some(10));
+    assert_eq!(ruling.violation.map(|violation| violation.event.0), Some(12));
     assert!(!trace.checkers.is_clean());
     trace.fact(1, Fact::EnteredTerm(Term(9)));
     let shown = trace.checkers.violations().next().expect("it stays").to_string();
-    assert!(shown.starts_with("Election Safety, at 10.000ms (event 10): S2 was"), "{shown}");
+    assert!(shown.starts_with("Election Safety, at 12.000ms (event 12): S2 was"), "{shown}");
 }
