@@ -122,6 +122,8 @@ pub enum Change {
     CommittedBalances,
     /// In a challenge, `forbid crash leader` applies to the server that leads.
     ForbidLeader,
+    /// A server that lies with two chains gives up the second one when its follower has a later term.
+    DeposedTwinStaysGone,
 }
 
 impl Change {
@@ -158,7 +160,10 @@ impl Change {
             Self::CompactByLogLength | Self::OpenTermForChange | Self::LookUpOutcomes => {
                 Revision(7)
             }
-            Self::StoredWhenQuiet | Self::CommittedBalances | Self::ForbidLeader => Revision(8),
+            Self::StoredWhenQuiet
+            | Self::CommittedBalances
+            | Self::ForbidLeader
+            | Self::DeposedTwinStaysGone => Revision(8),
         }
     }
 }

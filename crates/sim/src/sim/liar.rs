@@ -16,7 +16,7 @@ use super::forger::Forger;
 use super::node::State;
 use crate::action::Trick;
 use raftbank_bank::bank::{Operation, Request, RequestId, Transaction};
-use raftbank_bank::base::{Change, ClientId, Endpoint, Hash, Index, ServerId, Set, Time};
+use raftbank_bank::base::{Change, ClientId, Endpoint, Hash, Index, ServerId, Set, Term, Time};
 use raftbank_bank::chain::{Block, BlockProof, Candidate, Miner};
 use raftbank_bank::server::{Fact, MessageProof, Output, Packet, Server};
 use raftbank_bank::sign::{Answer, BlockId, Signature, Text};
@@ -37,6 +37,8 @@ pub(super) struct Liar {
     tricks: Set<Trick>,
     /// The second copy of the server, while it leads two chains.
     twin: Option<Box<Server>>,
+    /// The latest term that a twin has heard of.
+    twin_term: Term,
     forger: Forger,
     /// Messages to send in addition to the server's own.
     extra_sends: Vec<(Endpoint, Packet)>,
@@ -218,8 +220,8 @@ impl Liar {
         output
     }
 
-    /// Creates or discards the twin, so that the server has one exactly while it leads. The twin
-    /// must exist before the server receives a payment, or both would mine the same block.
+    /// Creates or discards the twin, so that the server has one while it leads. The twin must exist
+    /// before the server receives a payment, or both would mine the same block.
     fn keep_twin(&mut self, server: &Server, now: Time) {
         let leads = |server: &Server| server.raft().role() == Role::Leader;
         if !self.has_trick(Trick::TwoChains) || !leads(server) {
@@ -227,6 +229,16 @@ impl Liar {
             return;
         }
         let term = server.raft().term();
+
+        // A twin that a later term has deposed is not replaced. Each new one would send the server's
+        // held messages again, and each reply to those would depose another, in a growing flood.
+        if let Some(twin) = &self.twin {
+            self.twin_term = twin.raft().term();
+        }
+        if self.twin_term > term && server.setup().rules.has(Change::DeposedTwinStaysGone) {
+            self.twin = None;
+            return;
+        }
         let is_of_term = |twin: &Server| twin.raft().term() == term && leads(twin);
         if !self.twin.as_deref().is_some_and(is_of_term) {
             // The twin has no disk, so all writes that it inherits count as durable (`u64::MAX`).
