@@ -19,6 +19,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 /// once with full buffers, they make fewer than 5,000.
 const STEPS_AT_ONCE_MAX: u32 = 20_000;
 
+/// The number of messages in flight that counts as a flood, which would make a run take hours. The
+/// full buffers of nine paused servers hold fewer than 5,000.
+const IN_FLIGHT_MAX: usize = 10_000;
+
 /// The reason why a swarm run failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailureReason {
@@ -40,8 +44,8 @@ pub enum FailureKind {
     Late,
     /// At the end, a request, disk key or client record had leaked.
     LeftOver,
-    /// The engine panicked, made steps without time passing, or gave a reply that contradicts the
-    /// commit order although every safety rule is on.
+    /// The engine panicked, made steps without time passing, flooded the network, or gave a reply
+    /// that contradicts the commit order although every safety rule is on.
     Assertion,
 }
 
@@ -206,17 +210,17 @@ impl SwarmRun {
             let why = format!("the run takes more than {} steps", self.steps_max);
             return self.verdict().and(Err(FailureReason { kind: FailureKind::Stuck, why }));
         }
-        if !self.is_livelocked() {
+        if self.runaway().is_none() {
             self.simulation.set_clock(time);
         }
         self.verdict()
     }
 
-    /// Makes one step if one is due by `limit`. Returns false if none is, or after a livelock or
-    /// the step limit.
+    /// Makes one step if one is due by `limit`. Returns false if none is, or after a livelock, a
+    /// flood or the step limit.
     pub fn step(&mut self, limit: Time) -> bool {
         let before = self.now();
-        if self.is_out_of_steps() || self.is_livelocked() || !self.simulation.step_by(limit) {
+        if self.is_out_of_steps() || self.runaway().is_some() || !self.simulation.step_by(limit) {
             return false;
         }
         self.steps_at_once = if self.now() == before { self.steps_at_once + 1 } else { 0 };
@@ -224,8 +228,16 @@ impl SwarmRun {
         true
     }
 
-    fn is_livelocked(&self) -> bool {
-        self.steps_at_once >= STEPS_AT_ONCE_MAX
+    /// Describes the livelock or the flood of messages that would keep this run from ending.
+    fn runaway(&self) -> Option<String> {
+        let now = self.now();
+        if self.steps_at_once >= STEPS_AT_ONCE_MAX {
+            Some(format!("livelock: time did not advance from {now} for {STEPS_AT_ONCE_MAX} steps"))
+        } else if self.world().network.in_flight.len() > IN_FLIGHT_MAX {
+            Some(format!("flood: more than {IN_FLIGHT_MAX} messages are in flight at {now}"))
+        } else {
+            None
+        }
     }
 
     pub(super) fn is_out_of_steps(&self) -> bool {
@@ -240,11 +252,7 @@ impl SwarmRun {
 
     /// Returns the earliest violation that no lie excuses, or another failure so far.
     pub fn verdict(&self) -> Result<(), FailureReason> {
-        if self.is_livelocked() {
-            let why = format!(
-                "livelock: time did not advance from {} for {STEPS_AT_ONCE_MAX} steps",
-                self.now()
-            );
+        if let Some(why) = self.runaway() {
             return Err(FailureReason { kind: FailureKind::Assertion, why });
         }
         if let Some(why) = self.accountability().and_then(Accountability::broken) {

@@ -62,6 +62,16 @@ fn the_swarm_finds_the_reused_number_of_revision_4() {
 }
 
 #[test]
+fn the_swarm_finds_the_flood_of_revision_7() {
+    let seed = 72_042_191;
+    let mut options = PLAIN;
+    options.rules.revision = Revision(7);
+    let failure = run_with(seed, &options).expect_err("a liar floods the network");
+    assert!(failure.wrong.why.starts_with("flood:"), "{}", failure.wrong);
+    assert_eq!(run_with(seed, &PLAIN).err().map(|failure| failure.wrong), None);
+}
+
+#[test]
 fn lies_before_a_reload_excuse_conflicts_after_it() {
     let mut swarm = Swarm::for_seed(42, &SIGNED);
     assert_eq!(swarm.run(&SIGNED).err().map(|failure| failure.wrong), None);
