@@ -16,7 +16,7 @@ pub mod lies {
 }
 
 pub mod logs {
-    pub use crate::model::queries::logs::{Held, Log, Logs};
+    pub use crate::model::standing::logs::{Held, Log, Logs};
 }
 
 pub mod messages {

@@ -1,6 +1,7 @@
 //! The items of `ui::story` in release 0.1.1: the sidebar's narration and the lesson player. They
 //! keep their old names here, so that code written for that release still compiles.
 
+mod claim;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod guest;
@@ -14,15 +15,16 @@ use crate::features::narrator::Narration;
 use raftbank_sim::sim::Simulation;
 
 pub use crate::features::sidebar::{
-    AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
-    Footer as Foot, FooterButton as Way, Signed, Suggestion as Deed, Tone,
+    AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Footer as Foot,
+    FooterButton as Way, Signed, Suggestion as Deed, Tone,
 };
+pub use claim::Claim;
 pub use teller::{Scene, Teller, Tempo};
 pub use voice::Voice;
 
 /// Returns the headline's claim about the cluster's leadership, which is the same at every speed.
 pub fn claims(simulation: &Simulation, _speed: Tempo) -> Vec<Claim> {
-    vec![crate::features::sidebar::Headline::of(simulation.world()).leadership]
+    vec![Claim::of(simulation.world())]
 }
 
 pub mod announce {
@@ -44,7 +46,9 @@ pub mod banner {
 }
 
 pub mod deeds {
-    use crate::features::sidebar::{Actions, Claim, Suggestion};
+    use super::Claim;
+    use crate::features::sidebar::{Actions, Suggestion};
+    use crate::model::queries::actions::can_afford;
     use raftbank_sim::sim::World;
     use raftbank_sim::trace::Trace;
 
@@ -52,7 +56,7 @@ pub mod deeds {
 
     /// Returns those of the sidebar's three actions that are possible now.
     pub fn of(world: &World, _claim: &Claim, _looks_back: bool) -> Vec<Suggestion> {
-        let actions = Actions::of(world, &Trace::new(1));
+        let actions = Actions::in_world(world, &Trace::new(1), &|client| can_afford(world, client));
         actions.slots.into_iter().filter(|slot| slot.command.is_some()).collect()
     }
 }

@@ -87,10 +87,9 @@ impl Teller {
         self.narrator.undo_offer = self.narrator.next_undo_offer(&input);
         let narration = self.narrator.narration(&input);
         let receipt = self.receipt.clone().filter(|_| scene.opening.is_none());
-        let (world, trace) = (scene.simulation.world(), scene.simulation.trace());
         Voice {
-            actions: narration.has_actions(&kind).then(|| Actions::of(world, trace)),
-            rules_off: rules::missing(world.config().rules).count(),
+            actions: narration.has_actions(&kind).then(|| Actions::of(scene.simulation)),
+            rules_off: rules::missing(scene.simulation.world().config().rules).count(),
             is_about_raft: narration.is_lesson() && kind.is_about_raft(),
             ..receipt.unwrap_or_else(|| Voice::of(narration))
         }

@@ -1,12 +1,12 @@
 //! The parts of the sequence. To add one, put it into [`Kind`], and give it its [`Definition`].
 
 use super::attack::Attack;
-use super::plan::{Stage, Step, has_all_members};
+use super::plan::{Stage, Step};
 use super::result::has_payments;
 use super::watch;
 use crate::model::queries::actions::{can_afford, default_payment, minority_partition, pay};
-use crate::model::queries::awaited::settled_leader;
 use crate::model::queries::running;
+use crate::model::standing::{self, Needs};
 use crate::model::tamper::{TamperCommand, Tampering};
 use raftbank_bank::base::{Index, Rule, Rules, ServerId};
 use raftbank_bank::server::Server;
@@ -120,7 +120,7 @@ impl Kind {
                 preview: watch::heal,
                 // Without a fork there is no result, and without a majority there is nothing to wait for.
                 is_over: |world, _| {
-                    settled_leader(world, None).is_some()
+                    standing::leader(world, Needs::SETTLED).is_some()
                         || world.view().connected_voters().is_empty()
                         || world.load().is_on()
                 },
@@ -198,7 +198,7 @@ struct Targets {
 impl Targets {
     /// Returns `None` until the bank has settled, with every member up and connected.
     fn of(world: &World) -> Option<Self> {
-        let leader = settled_leader(world, None).filter(|_| has_all_members(world))?;
+        let leader = standing::leader(world, Needs::AllMembers { except: None })?;
         let voters = leader.raft().membership().voters();
         let follower = voters.iter().copied().find(|id| *id != leader.id())?;
         Some(Self { leader: leader.id(), follower, payment: pay(world)?.1 })

@@ -2,8 +2,9 @@
 //! challenge *Try to make the bank lose money* counts.
 
 use crate::features::sidebar::{rules, violation};
-use crate::model::queries::{faults, losses};
-use raftbank_sim::check::{Property, Violation};
+use crate::model::queries::faults;
+use crate::model::standing::{Loss, violation_about_money};
+use raftbank_sim::check::Property;
 use raftbank_sim::sim::{ActionKind, Simulation};
 use std::ops::Range;
 
@@ -22,16 +23,9 @@ impl Harm {
     ) -> Option<Self> {
         let actions = simulation.world().actions();
 
-        // Two sources show a loss. `losses` gives the sum, but needs a leader and a client's reply.
-        // The invariant checkers give no sum, but know sooner and never forget.
-        let losses = losses::losses(simulation.world());
-        let is_about_money = |found: &&Violation| {
-            matches!(found.property, Property::ExactlyOnce | Property::AcknowledgedStays)
-        };
-        let violations = simulation.checkers().violations();
-        let violation = violations.filter(is_about_money).min_by_key(|found| found.event);
+        let (losses, violation) = (Loss::all(simulation), violation_about_money(simulation));
         let mut sentence = match losses.first() {
-            Some(first) => losses::describe(first, &losses),
+            Some(first) => first.describe(losses.len() - 1),
             None => violation::describe(simulation, violation?),
         };
 

@@ -7,6 +7,7 @@ use super::attack::{self, Attack, turn_of};
 use super::finding::Finding;
 use super::harm::Harm;
 use super::{Kind, Outcome, Row, SEQUENCE, Sandbox, Score, lost_reply, result};
+use crate::model::standing::{self, Needs};
 use raftbank_bank::base::Map;
 use raftbank_sim::sim::ActionKind;
 use raftbank_sim::sim::history::{BranchId, Branches};
@@ -97,7 +98,7 @@ impl Results {
     fn update(&mut self, evidence: &Evidence) -> Vec<Row> {
         let world = evidence.branches.shown().world();
         let now = world.turn();
-        let is_working = LazyCell::new(|| result::is_working(world));
+        let is_working = LazyCell::new(|| standing::leader(world, Needs::Working).is_some());
         let mut open = Vec::new();
         for position in 0..evidence.attacks.len() {
             if !self.has(evidence.id(position), now) {

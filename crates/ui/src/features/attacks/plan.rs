@@ -5,10 +5,9 @@
 //! moves, such as the dark servers, stays for some real time.
 
 use super::Kind;
-use crate::features::sidebar::Headline;
 use crate::model::queries::actions::{is_cut, remedy};
-use crate::model::queries::awaited::settled_leader;
 use crate::model::queries::members;
+use crate::model::standing::{self, Needs};
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_sim::sim::{Action, ActionKind, Simulation, World};
@@ -161,15 +160,11 @@ pub(super) fn remedies(kind: Kind, world: &World) -> Vec<Action> {
 /// Hands the leadership to the liar, once the honest servers have the block that it lacks. It then
 /// votes for its own, shorter chain, which contradicts its acknowledgement.
 fn ask_to_lead(world: &World, liar: ServerId) -> Option<Action> {
-    let leader = settled_leader(world, Some(liar)).filter(|_| has_all_members(world))?.raft();
+    let leader = standing::leader(world, Needs::AllMembers { except: Some(liar) })?.raft();
     let is_believed = leader.progress(liar)?.match_index() == leader.last_index();
     let is_behind = world.server(liar)?.raft().last_index() < leader.last_index();
     let transfer = Action::TransferLeadership { to: liar };
     (is_believed && is_behind && world.check(&transfer).is_ok()).then_some(transfer)
-}
-
-pub(super) fn has_all_members(world: &World) -> bool {
-    Headline::of(world).absent.is_empty()
 }
 
 /// Returns the virtual time for which a plan waits.

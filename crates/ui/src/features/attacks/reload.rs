@@ -5,9 +5,10 @@
 
 use super::Sequence;
 use super::finding::Finding;
-use super::result::{is_answered, is_working, recovered};
+use super::result::{is_answered, recovered};
 use super::score::{Row, Score};
 use crate::compat::stored;
+use crate::model::standing::{self, Needs};
 use raftbank_bank::base::{Identity, Index, Time};
 use raftbank_sim::check::Balances;
 use raftbank_sim::sim::history::Branches;
@@ -63,7 +64,7 @@ impl Before {
 
         // Servers that have committed different chains have no balances to compare.
         if !branches.shown().checkers().is_clean()
-            || !is_working(world)
+            || standing::leader(world, Needs::Working).is_none()
             || !is_answered(world, Time::ZERO)
         {
             return row;

@@ -7,10 +7,9 @@
 
 use super::attack::{Attack, turn_of};
 use super::finding::Finding;
-use crate::features::sidebar::{Claim, Headline};
-use crate::model::queries::awaited::settled_leader;
-use crate::model::queries::logs::Logs;
-use crate::model::queries::{divergence, lies};
+use crate::model::queries::lies;
+use crate::model::standing::logs::Logs;
+use crate::model::standing::{self, Needs};
 use raftbank_bank::bank::{self, Operation, Verdict};
 use raftbank_bank::base::{AccountId, Index, ServerId, Time};
 use raftbank_bank::chain::Block;
@@ -20,28 +19,11 @@ use raftbank_sim::sim::history::{Branches, LeaderSpan, Loss, MarkKind};
 use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
 use std::ops::Range;
 
-/// Whether a leader can commit, and has committed a block of its own term. Its committed chain then
-/// shows whether the bank still has every confirmed payment.
-pub(super) fn is_working(world: &World) -> bool {
-    let Claim::Leads(id) = Headline::of(world).leadership else { return false };
-    let view = world.view();
-
-    // A voter in a later term is about to depose it.
-    let is_unchallenged =
-        view.authority(id).map(|authority| authority.supporters) == view.reach(id);
-    is_unchallenged
-        && world.server(id).is_some_and(|leader| {
-            let last = leader.block_at(leader.raft().commit());
-            last.is_some_and(|block| block.term() == leader.raft().term())
-                && divergence::can_extend(world, leader, leader.raft().membership())
-        })
-}
-
 /// Whether every member is present and has the leader's chain, except for one liar. A violated
 /// invariant, such as a commit on too few disks, has then left nothing at risk.
 pub(super) fn has_converged(world: &World) -> bool {
     let liar = world.nodes().find(|(_, node)| !node.tricks().is_empty()).map(|(id, _)| id);
-    Headline::of(world).absent.is_empty() && settled_leader(world, liar).is_some()
+    standing::leader(world, Needs::AllMembers { except: liar }).is_some()
 }
 
 /// Whether every request has its answer that an attack at this time puts at stake. Automatic payments
@@ -53,7 +35,7 @@ pub(super) fn is_answered(world: &World, attack_at: Time) -> bool {
     })
 }
 
-/// Finds what has followed from an attack on a bank that [works](is_working). Returns `None` while
+/// Finds what has followed from an attack on a bank that works. Returns `None` while
 /// more may follow.
 pub(super) fn find(attack: &Attack, branches: &Branches) -> Option<Finding> {
     match attack.action {
@@ -167,7 +149,7 @@ pub(super) fn repaired_fork(turns: Range<u64>, branches: &Branches) -> Option<Fi
         .filter(|dropped| turns.contains(&dropped.turn) && dropped.why != Loss::Crashed)
         .peekable();
     let block = &replaced.peek().copied()?.block;
-    if settled_leader(world, None)?.block_at(block.height())? == block {
+    if standing::leader(world, Needs::SETTLED)?.block_at(block.height())? == block {
         return None;
     }
     let mut servers: Vec<ServerId> =

@@ -2,10 +2,11 @@
 
 use super::definition::Bank;
 use super::{Kind, Sequence, lost_reply};
-use crate::features::sidebar::{Headline, rules};
+use crate::features::sidebar::rules;
 use crate::model::queries::actions::pay;
-use crate::model::queries::repair::may_be_whole;
 use crate::model::queries::{lies, members};
+use crate::model::standing::Headline;
+use crate::model::standing::repair::may_be_whole;
 use raftbank_bank::base::{Rule, Rules, Span, Time};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::{Chaos, Config, Disks, Simulation, Stamped, World};
@@ -106,7 +107,7 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
         (has_liar, "has a liar"),
         (!own.checkers().is_clean(), "has violated an invariant"),
         (world.nodes().any(|(id, _)| !may_be_whole(world, id)), "has a damaged disk"),
-        (Headline::of(world).loss_percent.is_some(), "loses messages"),
+        (Headline::of(world).spoiled.is_some(), "loses messages"),
         (world.load().is_on(), "has automatic payments"),
         (world.chaos() != Chaos::Off, "has random faults"),
         (needs_signatures && world.setup().keys.is_none(), "signs nothing"),

@@ -3,7 +3,7 @@
 use super::result::has_payments;
 use super::{Kind, Row, SEQUENCE};
 use crate::model::queries::actions::{is_cut, pay};
-use crate::model::queries::repair::may_be_whole;
+use crate::model::standing::repair::may_be_whole;
 use raftbank_bank::bank::Operation;
 use raftbank_sim::sim::{Chaos, Simulation, World};
 use serde::{Deserialize, Serialize};

@@ -99,7 +99,7 @@ impl Visit {
     }
 
     fn press(&mut self, slot: usize) {
-        let actions = Actions::of(self.world(), self.branches.shown().trace());
+        let actions = Actions::of(self.branches.shown());
         let Some(Command::Act(action)) = actions.slots[slot].command.clone() else {
             panic!("{} is disabled", actions.slots[slot].name)
         };

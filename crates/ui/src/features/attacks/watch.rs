@@ -4,6 +4,7 @@
 use super::plan::Stage;
 use super::{Kind, Plan};
 use crate::model::queries::{leader, running};
+use crate::model::standing::{self, Needs};
 use crate::text::prose::{block, names};
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::server::Server;
@@ -24,7 +25,7 @@ pub(super) fn during(plan: &Plan, world: &World) -> String {
 
 /// Explains the election that an attack has made necessary.
 fn election(world: &World) -> String {
-    match leader(world).filter(|leader| world.view().can_commit(leader.id())) {
+    match standing::leader(world, Needs::CanCommit) {
         Some(leader) => format!(
             "{} won a majority of the votes, and leads term {}. Watch it mine, and \
              fill the disks that it reaches.",

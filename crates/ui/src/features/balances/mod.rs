@@ -6,7 +6,7 @@
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 
-use crate::model::queries::divergence::BankLedger;
+use crate::model::standing::BankChain;
 use raftbank_bank::base::{AccountId, Index, ServerId};
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::Simulation;
@@ -50,13 +50,13 @@ impl ServerBalances {
     /// Reads a server's ledger, unless the server is down.
     pub(crate) fn of(simulation: &Simulation, id: ServerId) -> Option<Self> {
         let server = simulation.world().server(id)?;
-        let bank = BankLedger::of(simulation);
+        let bank = BankChain::of(simulation);
         let standing = match server.applied() {
-            own if own == bank.index => Standing::Level(own),
-            own => Standing::Differs { own, bank: bank.index },
+            own if own == bank.height() => Standing::Level(own),
+            own => Standing::Differs { own, bank: bank.height() },
         };
-        let row = |account: &AccountId| (*account, Balance::of(Some(server), *account, &bank));
-        Some(Self { server: id, standing, rows: bank.balances.keys().map(row).collect() })
+        let row = |account: &AccountId| (*account, Balance::of(Some(server), *account, bank));
+        Some(Self { server: id, standing, rows: bank.balances().keys().map(row).collect() })
     }
 
     /// Returns as many rows without balances, for a server that goes down while its menu is open.
@@ -86,8 +86,8 @@ impl ClientBalances {
         account: AccountId,
         servers: impl Iterator<Item = ServerId>,
     ) -> Self {
-        let bank = BankLedger::of(simulation);
-        let row = |id| (id, Balance::of(simulation.world().server(id), account, &bank));
+        let bank = BankChain::of(simulation);
+        let row = |id| (id, Balance::of(simulation.world().server(id), account, bank));
         Self { account, rows: servers.map(row).collect() }
     }
 
@@ -97,9 +97,9 @@ impl ClientBalances {
 }
 
 impl Balance {
-    fn of(server: Option<&Server>, account: AccountId, bank: &BankLedger) -> Self {
+    fn of(server: Option<&Server>, account: AccountId, bank: BankChain) -> Self {
         let own = server.and_then(|server| server.committed_ledger().balance(account));
-        match (own, bank.balances.get(&account)) {
+        match (own, bank.balances().get(&account)) {
             (None, _) => Self::Absent,
             (Some(own), Some(&bank)) if own != bank => Self::Differs { own, bank },
             (Some(own), _) => Self::Same(own),

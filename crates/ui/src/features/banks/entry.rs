@@ -2,11 +2,10 @@
 //! opens none of them.
 
 use crate::model::command::BankId;
-use crate::model::queries::divergence::diverged;
-use crate::model::queries::repair::is_ruined;
+use crate::model::standing::BankChain;
+use crate::model::standing::repair::is_ruined;
 use raftbank_bank::bank::Outcome;
-use raftbank_bank::base::{AccountId, Index};
-use raftbank_bank::server::Server;
+use raftbank_bank::base::Index;
 use raftbank_sim::sim::Simulation;
 use raftbank_text::{plural, thousands};
 use serde::{Deserialize, Serialize};
@@ -75,9 +74,8 @@ pub(crate) fn checked_name(typed: &str) -> Result<&str, NameError> {
 impl Entry {
     /// Catches up with the blocks that a bank has committed. Returns whether anything has changed.
     pub(crate) fn update(&mut self, simulation: &Simulation) -> bool {
-        let committed = simulation.checkers().committed();
-        let diverged = diverged(simulation);
-        let height = diverged.map_or(committed.height(), Server::applied).0;
+        let chain = BankChain::of(simulation);
+        let height = chain.height().0;
         // Servers that have just restarted may know fewer commits than the entry does. But in a
         // broken bank, another chain of any length may have replaced the one that was summarised.
         let is_sound = simulation.checkers().is_clean();
@@ -91,25 +89,20 @@ impl Entry {
         self.servers = config.servers;
         self.rules_off = config.rules.off().count();
         self.is_as_in_paper = config.rules.are_as_in_paper();
-        let balance = |(account, held): &(AccountId, u64)| {
-            let reported = diverged.and_then(|server| server.committed_ledger().balance(*account));
-            (account.to_string(), reported.unwrap_or(*held))
-        };
-        self.balances = committed.balances().iter().map(balance).collect();
+        self.balances =
+            chain.balances().iter().map(|(account, held)| (account.to_string(), *held)).collect();
 
         // Only the blocks since the last update are counted. A snapshot may have replaced some.
         let payments = &mut self.payments;
         // The blocks that were counted may not be those of the chain that a broken bank goes on with.
-        if diverged.is_some_and(|server| server.base() == Index::ZERO) {
+        if chain.diverged().is_some() && chain.base() == Index::ZERO {
             *payments = PaymentCount::default();
         }
         let uncounted = payments.up_to.saturating_add(1);
-        let base = diverged.map_or(committed.base(), Server::base).0;
+        let base = chain.base().0;
         payments.has_gap |= uncounted < base;
         let indexes = uncounted.max(base)..=height;
-        let blocks = indexes.map(Index).filter_map(|index| {
-            diverged.map_or(committed.block(index), |server| server.block_at(index))
-        });
+        let blocks = indexes.filter_map(|index| chain.block(Index(index)));
         let outcomes = blocks.flat_map(|block| &block.body().outcomes);
         let applied = outcomes.filter(|outcome| **outcome == Outcome::Applied).count();
         payments.count = payments.count.saturating_add(applied as u64);

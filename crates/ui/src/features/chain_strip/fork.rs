@@ -1,12 +1,13 @@
 //! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
 
-use crate::model::queries::logs::{Held, Log};
-use crate::model::queries::main_chain::{MainChain, leader_of};
-use crate::model::queries::repair::is_ruined;
-use crate::model::queries::{divergence, is_paid_in, rules};
-use raftbank_bank::bank::Transaction;
+use crate::model::queries::{is_paid_in, rules};
+use crate::model::standing::logs::{Held, Log};
+use crate::model::standing::main_chain::{MainChain, leader_of};
+use crate::model::standing::repair::is_ruined;
+use crate::model::standing::{self, LossKind};
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::Block;
+use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::{Branches, Dropped, Loss};
 use raftbank_text::plural;
 use raftbank_why::will_or_may;
@@ -123,23 +124,17 @@ impl Fork {
         Some(Self { first, blocks, servers, miner: None, is_overwritten: true, others: 0 })
     }
 
-    /// Lists the fork's payments that were committed, and that the main chain does not have.
-    fn lost_payments(&self, main: &MainChain) -> Vec<&Transaction> {
-        // A block that is no longer known may have the payment.
-        let may_be_kept = |payment: &Transaction| {
-            let mut blocks = (self.first.0..=main.tip().0).map(|index| main.block(Index(index)));
-            blocks.any(|block| block.is_none_or(|block| is_paid_in(&block, payment.id)))
-        };
-        let committed = self.blocks.iter().filter(|block| main.logs.was_committed(block));
-        committed.flat_map(divergence::paid).filter(|payment| !may_be_kept(payment)).collect()
-    }
-
     /// Explains what becomes of the fork.
-    pub(crate) fn fate(&self, main: &MainChain) -> String {
-        match self.lost_payments(main)[..] {
+    pub(crate) fn fate(&self, simulation: &Simulation, main: &MainChain) -> String {
+        let mut lost = standing::Loss::all(simulation);
+        lost.retain(|loss| {
+            loss.kind == LossKind::Moved(0)
+                && self.blocks.iter().any(|block| is_paid_in(block, loss.payment.id))
+        });
+        match lost[..] {
             [] => self.fate_of_blocks(main),
-            [payment] => format!("{}’s payment was committed, and then lost.", payment.from()),
-            ref lost => format!("{} payments were committed, and then lost.", lost.len()),
+            [loss] => format!("{}’s payment was committed, and then lost.", loss.payment.id.client),
+            _ => format!("{} payments were committed, and then lost.", lost.len()),
         }
     }
 
@@ -168,14 +163,19 @@ impl Fork {
             );
         }
 
-        // A server never gives up a block that it has committed, so no discarding is promised.
+        // A server keeps a block that it knows to be committed, so no discarding is promised.
         if main.logs.was_committed(first) {
             return format!("This block {index} was committed, but the other chain lacks it.");
         }
 
         // If a client's retry has been committed meanwhile, discarding the fork loses no payment.
-        let will =
-            if rules::are_safe(world.config().rules) { will_or_may(world, first) } else { "may" };
+        let will = if !rules::are_safe(world.config().rules) {
+            "may"
+        } else if index <= main.committed_height() {
+            "will"
+        } else {
+            will_or_may(world, first)
+        };
         let mut payments = first.body().transactions.iter();
         let paid_in =
             payments.find_map(|payment| main.payment_of(payment.id, main.committed_height()));

@@ -18,9 +18,9 @@ pub(crate) mod layout;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::model::queries::logs::Logs;
-use crate::model::queries::main_chain::{MainChain, holds};
 use crate::model::selection::{Selection, UiState};
+use crate::model::standing::logs::Logs;
+use crate::model::standing::main_chain::{MainChain, holds};
 use crate::model::tamper::{Tampering, copy};
 use crate::model::workspace::heights::{IndexRange, Position};
 use crate::platform::address::Display;
@@ -373,5 +373,12 @@ fn fork_row(
     };
     let is_attached = !aligned.is_empty() && start == fork.first.0;
     let caption = if fork.is_overwritten { "The fork has ended." } else { "The chain has forked." };
-    Some(ForkRow { cards, column, is_attached, caption, note: fork.fate(main), omitted })
+    Some(ForkRow {
+        cards,
+        column,
+        is_attached,
+        caption,
+        note: fork.fate(branches.shown(), main),
+        omitted,
+    })
 }

@@ -1,13 +1,11 @@
 //! Reads one client's balance and recent activity from the committed chain and its own requests.
 
-use crate::model::queries::divergence::BankLedger;
-use crate::model::queries::repair::is_ruined;
-use crate::model::queries::{divergence, refusals};
+use crate::model::queries::refusals;
+use crate::model::standing::BankChain;
 use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
 use raftbank_bank::base::{AccountId, ClientId, Index, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{Client, RequestState, Status};
-use raftbank_bank::server::Server;
 use raftbank_sim::sim::Simulation;
 
 /// Maximum number of blocks searched for a client's payments.
@@ -19,16 +17,13 @@ const OPENING_BLOCKS_MAX: u64 = 32;
 /// One client's account at the simulation's current moment.
 pub(crate) struct Account<'a> {
     pub id: ClientId,
-    /// The committed balance, unless every server’s chain is damaged.
+    /// The committed balance, unless no server can tell it.
     pub balance: Option<u64>,
     /// The balance on the originally committed chain, if the servers have diverged from that chain,
     /// until the client's next payment.
     pub was: Option<u64>,
     pub(super) simulation: &'a Simulation,
-    /// The index of the last committed block.
-    top: Index,
-    /// The server whose chain is read instead of the original one, once they have diverged.
-    diverged: Option<&'a Server>,
+    chain: BankChain<'a>,
     /// The client's pending and recently answered requests, by sequence number.
     pub(super) requests: Vec<&'a RequestState>,
 }
@@ -102,26 +97,21 @@ impl<'a> Account<'a> {
     /// Reads an account from the committed chain. If the servers report a different committed
     /// chain, which violates an invariant, it follows theirs and keeps the original balance.
     pub(crate) fn of(simulation: &'a Simulation, id: ClientId) -> Self {
-        let committed = simulation.checkers().committed();
+        let chain = BankChain::of(simulation);
+        let committed = chain.observed();
         let original = |index| committed.balance_at(id.account(), index);
-        let bank = BankLedger::of(simulation);
-        let diverged = divergence::diverged(simulation);
         let account = Self {
             id,
-            balance: bank
-                .balances
-                .get(&id.account())
-                .copied()
-                .filter(|_| !is_ruined(simulation.world())),
+            balance: chain.balance(id.account()),
             was: None,
-            top: bank.index,
             simulation,
-            diverged,
+            chain,
             requests: simulation.world().client(id).map(Client::requests).unwrap_or_default(),
         };
 
         // After a later payment, the difference between the two balances is no longer the loss.
-        let was = diverged
+        let was = chain
+            .diverged()
             .and_then(|server| original(server.applied().min(committed.height())))
             .filter(|was| Some(*was) != account.balance)
             .filter(|_| {
@@ -132,7 +122,7 @@ impl<'a> Account<'a> {
 
     /// Returns the index of the block that the balance is from, or `None` for the opening balance.
     pub(crate) fn as_of(&self) -> Option<Index> {
-        let top = self.top;
+        let top = self.chain.height();
         // The balance is known to be the opening one only if all blocks were searched, and none has
         // a payment that concerns the client.
         let is_whole = || top == Index::ZERO || self.blocks().any(|block| block.height().0 == 1);
@@ -143,12 +133,7 @@ impl<'a> Account<'a> {
 
     /// Returns the committed blocks that are still known, newest first.
     pub(super) fn blocks(&self) -> impl Iterator<Item = &'a Block> + use<'a> {
-        let (committed, diverged) = (self.simulation.checkers().committed(), self.diverged);
-        let block = move |index| match diverged {
-            Some(server) => server.block_at(Index(index)),
-            None => committed.block(Index(index)),
-        };
-        (0..=self.top.0).rev().take(BLOCKS_MAX).map_while(block)
+        self.chain.blocks().take(BLOCKS_MAX)
     }
 
     /// Returns the client's payments and those that it received, newest first.
@@ -216,27 +201,13 @@ impl<'a> Account<'a> {
         state.is_some_and(|state| !matches!(state.status, Status::Done { at, .. } if at <= time))
     }
 
-    /// Whether the client was told that a request is paid, and the chain of a broken bank lacks it.
-    pub(crate) fn has_lost(&self, id: RequestId) -> bool {
-        if self.simulation.checkers().is_clean() {
-            return false;
-        }
-        let Some(Status::Done { verdict: Verdict::Committed { height }, .. }) =
-            self.request(id).map(|state| state.status)
-        else {
-            return false;
-        };
-        self.blocks().any(|block| block.height() <= height)
-            && self.payments().all(|payment| payment.id != id)
-    }
-
     /// Whether the payer remembers a different request by this payment's number.
     pub(crate) fn is_number_reused(&self, payment: &Payment) -> bool {
         self.request(payment.id).is_some_and(|state| !payment.is_for(&state.request))
     }
 
     /// Returns a request of any client, if that client remembers it.
-    fn request(&self, id: RequestId) -> Option<&'a RequestState> {
+    pub(crate) fn request(&self, id: RequestId) -> Option<&'a RequestState> {
         let requests = self.simulation.world().client(id.client)?.requests();
         requests.into_iter().find(|state| state.request.id == id)
     }

@@ -1,6 +1,7 @@
 //! The lines on a client's card: what the client has been told, and their wording.
 
 use super::Account;
+use crate::model::standing::Loss;
 use crate::model::tamper::TamperedCopy;
 use crate::model::workspace::requests::{CHECK_BALANCE, OUTCOME_UNKNOWN, RequestStatus};
 use crate::widgets::Glyph;
@@ -23,6 +24,8 @@ pub enum Line {
     Pending(usize, Operation),
     Paid(Operation),
     Refused(Operation, &'static str),
+    /// A reply that the chain has since belied, with what became of the payment.
+    Belied(Operation, &'static str),
     /// A reply that does not tell whether the payment was made.
     Unknown(Operation),
     /// The answer to a balance check, and the index at which it was read.
@@ -44,10 +47,11 @@ impl Account<'_> {
         let refused = self.unseen_refusal();
         let answered = newest_first()
             .filter(|state| state.status != Status::Pending && Some(**state) != refused);
-        let replies = answered
-            .take(REPLIES)
-            .take_while(|state| !self.has_lost(state.request.id))
-            .map(|state| Line::of(state));
+        let reply = |state: &RequestState| match Loss::of(self.simulation, state) {
+            Some(loss) => Line::Belied(state.request.operation, loss.status()),
+            None => Line::of(state),
+        };
+        let replies = answered.take(REPLIES).map(|state| reply(state));
 
         // A closed card has one line, which a balance check needs for its answer.
         let latest = self.requests.last().map(|state| state.request.operation);
@@ -55,7 +59,7 @@ impl Account<'_> {
         tampered
             .into_iter()
             .chain(was)
-            .chain(refused.map(Line::of))
+            .chain(refused.map(reply))
             .chain(pending)
             .chain(replies)
             .collect()
@@ -109,7 +113,7 @@ impl Line {
 
     pub(crate) fn glyph(self) -> Glyph {
         match self {
-            Self::Tampered(..) | Self::Was(_) => Glyph::Alert,
+            Self::Tampered(..) | Self::Was(_) | Self::Belied(..) => Glyph::Alert,
             Self::Pending(..) | Self::Unknown(_) => Glyph::Pending,
             Self::Paid(..) => Glyph::Paid,
             Self::Refused(..) => Glyph::Refused,
@@ -120,7 +124,9 @@ impl Line {
     /// Returns the CSS class for its colour.
     pub(crate) fn class(self) -> &'static str {
         match self {
-            Self::Tampered(..) | Self::Was(_) | Self::Refused(..) => "is-refused",
+            Self::Tampered(..) | Self::Was(_) | Self::Belied(..) | Self::Refused(..) => {
+                "is-refused"
+            }
             Self::Pending(..) | Self::Unknown(_) => "is-pending",
             Self::Paid(..) | Self::Balance(..) => "is-done",
         }
@@ -133,6 +139,7 @@ impl Line {
                 &[format!("{server} says {balance}"), "tampered".into()]
             }
             Self::Was(_) => &["changed".into()],
+            Self::Belied(_, fate) => &[fate.into(), "changed".into()],
             Self::Pending(..) => &["no reply yet".into()],
             Self::Paid(_) => &["paid".into()],
             Self::Refused(_, reason) => {
@@ -154,6 +161,7 @@ impl fmt::Display for Line {
             Self::Pending(1, operation) => write!(f, "{}: no reply yet", request(operation)),
             Self::Pending(count, _) => write!(f, "{count} requests: no reply yet"),
             Self::Paid(operation) => write!(f, "{}: paid", request(operation)),
+            Self::Belied(operation, fate) => write!(f, "{}: {fate}", request(operation)),
             Self::Refused(operation, reason) => {
                 write!(f, "{}: refused, {reason}", request(operation))
             }

@@ -1,7 +1,7 @@
 //! A client's statement: its payments in the order of the chain, each with the balance after it.
 
 use super::{Account, Payment};
-use crate::model::queries::logs::{Log, Logs};
+use crate::model::standing::logs::{Log, Logs};
 use raftbank_bank::bank::Request;
 use raftbank_bank::base::{ClientId, Index, ServerId};
 

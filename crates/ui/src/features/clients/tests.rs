@@ -4,6 +4,7 @@ use super::statement::Opening;
 use super::statement::ROWS_MAX;
 use super::{Account, Line, Statement};
 use crate::model::queries::{client_ids, leader_id};
+use crate::model::standing::BankChain;
 use crate::model::tamper::TamperedCopy;
 use crate::testing::{act, fresh, run_ms, sample_random_run};
 use raftbank_bank::base::{ClientId, Index, ServerId};
@@ -153,7 +154,11 @@ fn checked_statements(simulation: &Simulation) -> Vec<Statement> {
     let committed = simulation.checkers().committed();
     let check = |id: ClientId| {
         let account = Account::of(simulation, id);
-        let statement = account.statement().expect("the account exists");
+        // Random edits may leave no copy of the last block, and then there is no balance.
+        let Some(statement) = account.statement() else {
+            assert!(BankChain::of(simulation).holders().is_empty());
+            return None;
+        };
         let after = |index| committed.balance_at(id.account(), index);
         let last = statement.rows.last().map_or(statement.opening_balance, |row| row.balance);
         assert_eq!(Some(last), account.balance);
@@ -169,9 +174,9 @@ fn checked_statements(simulation: &Simulation) -> Vec<Statement> {
         for request in &statement.pending {
             assert!(account.payments().all(|payment| payment.id != request.id), "{request:?}");
         }
-        statement
+        Some(statement)
     };
-    client_ids(simulation.world()).into_iter().map(check).collect()
+    client_ids(simulation.world()).into_iter().filter_map(check).collect()
 }
 
 #[test]

@@ -27,9 +27,9 @@ pub(super) mod tests;
 pub(crate) use options::{CompareOptions, OptionsError, example_run};
 
 use crate::features::diagram::controls::PayForm;
-use crate::features::sidebar::Headline;
 use crate::model::queries::actions::{Remedy, remedy};
 use crate::model::queries::{groups, members, votes_needed};
+use crate::model::standing::Headline;
 use crate::text::prose::number;
 use clients::Account;
 use explanation::Explanation;

@@ -5,10 +5,10 @@
 use super::captions::CaptionText;
 use super::{BlockState, ClientMark, Emphasis, PageContext, SerialNumbers, ServerMark, Tone};
 use crate::features::clients::Account;
-use crate::model::queries::divergence::diverged;
-use crate::model::queries::logs::Log;
 use crate::model::queries::{self, Condition, lies};
 use crate::model::selection::{Selection, ViewState};
+use crate::model::standing::BankChain;
+use crate::model::standing::logs::Log;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Endpoint, Index, ServerId, Set};
 use raftbank_bank::chain::Block;
@@ -86,7 +86,7 @@ impl<'a> BankLayer<'a> {
     /// different chain.
     pub(super) fn mark_lost_blocks(&self, server: &mut ServerMark) {
         let world = self.world();
-        let Some(bank) = diverged(self.simulation) else { return };
+        let Some(bank) = BankChain::of(self.simulation).diverged() else { return };
         let Some(node) = world.node(server.id) else { return };
         let log = Log::of(server.id, node);
         for mark in server.blocks.iter_mut().filter(|mark| mark.height > bank.base().0) {
@@ -200,10 +200,8 @@ impl Emphasis {
             let world = simulation.world();
             world.node(id).map(|node| Condition::of(world, id, node))
         };
-        let balance = |simulation: &Simulation, id: ClientId| {
-            let committed = simulation.checkers().committed();
-            committed.balance_at(id.account(), committed.height())
-        };
+        let balance =
+            |simulation: &Simulation, id: ClientId| BankChain::of(simulation).balance(id.account());
         let servers = one.world().nodes().map(|(id, _)| id);
         let clients = queries::client_ids(one.world()).into_iter();
         let role_differs = |id: &ServerId| condition(one, *id) != condition(other, *id);

@@ -1,8 +1,8 @@
 //! Tests that the sidebar's *Why?* names the extension behind what is seen, and only if it is on.
 
 use super::Inspector;
-use crate::features::sidebar::Headline;
 use crate::model::selection::UiState;
+use crate::model::standing::Headline;
 use crate::testing::{act, new_simulation, run_ms};
 use raftbank_bank::base::Rules;
 use raftbank_sim::sim::Config;

@@ -6,9 +6,10 @@ use super::record::Record;
 use crate::features::chain_strip::card::{BlockCard, CardState};
 use crate::features::clients::Line;
 use crate::features::diagram::BlockState;
-use crate::features::sidebar::{Absence, Claim};
 use crate::features::tracker::RowState;
+use crate::model::queries::faults::edits_a_disk;
 use crate::model::queries::{members, running};
+use crate::model::standing::{Absence, Claim};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use raftbank_bank::client::Status;
@@ -64,6 +65,15 @@ fn headline(world: &World, record: &Record, page: &Page) -> Checked {
         Claim::NoLeaderYet | Claim::NoLeader | Claim::TooDamaged(_) => !has_leader,
         Claim::MajorityWithoutLeader => record.running.keys().any(|id| reaches_majority(*id)),
         Claim::NoMajority { leader } => leader.as_ref().map_or(!has_leader, leads),
+        Claim::Unanswered { leader, hears } => {
+            let members = world.server(*leader).unwrap().raft().membership();
+            let is_heard = |id: &ServerId| is_active(*id) && passes(world, *id, *leader);
+            let voters = members.all().filter(|id| id != leader && members.is_voter(*id));
+            leads(leader)
+                && !reaches_majority(*leader)
+                && reached_by_quorum(members, |id| is_active(id) && passes(world, *leader, id))
+                && voters.filter(is_heard).eq(hears.iter().copied())
+        }
         Claim::AllDown => record.running.is_empty(),
     };
     require!(is_true, "headline: {headline:?}");
@@ -79,7 +89,12 @@ fn headline(world: &World, record: &Record, page: &Page) -> Checked {
             (Some(Absence::CutOff), Claim::Leads(leader)) => world
                 .nodes()
                 .all(|(via, _)| !(passes(world, id, via) && passes(world, via, *leader))),
-            (Some(Absence::CannotReach), Claim::Leads(leader)) => !passes(world, id, *leader),
+            (Some(Absence::CannotReach), Claim::Leads(leader)) => {
+                !passes(world, id, *leader) && !passes(world, *leader, id)
+            }
+            (Some(Absence::Unheard), Claim::Leads(leader)) => {
+                !passes(world, id, *leader) && passes(world, *leader, id)
+            }
             (Some(Absence::CannotHear), Claim::Leads(leader)) => !passes(world, *leader, id),
             (Some(Absence::OtherChain), _) => record.applied.len() > record.applied_indexes.len(),
             (Some(Absence::CutOff), _) => world
@@ -96,7 +111,7 @@ fn headline(world: &World, record: &Record, page: &Page) -> Checked {
 
 /// Checks that a card says only what its client has been told, beside the committed balance.
 fn cards(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
-    let committed = simulation.checkers().committed();
+    let (world, committed) = (simulation.world(), simulation.checkers().committed());
     for card in &page.diagram.clients {
         let own = || record.replies.iter().filter(|(id, _)| id.client == card.id);
         let waiting = own().filter(|(_, reply)| reply.is_none()).count();
@@ -116,11 +131,19 @@ fn cards(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
             (Some(Line::Unknown(_)), latest) => {
                 matches!(latest, Some((_, Some(Verdict::Stale { .. }))))
             }
-            (Some(Line::Was(_) | Line::Tampered(..)), _) => !simulation.checkers().is_clean(),
+            (Some(Line::Was(_) | Line::Belied(..) | Line::Tampered(..)), _) => {
+                !simulation.checkers().is_clean()
+            }
         };
         require!(is_true, "card: {card:?}");
         let balance = committed.balance_at(card.id.account(), card.as_of.unwrap_or(Index::ZERO));
-        require!(balance.is_none() || balance == card.balance, "card’s balance: {card:?}");
+        let last = committed.block(committed.height());
+        let is_held = running(world).any(|server| server.block_at(committed.height()) == last);
+        let may_be_unknown = card.balance.is_none() && !is_held && edits_a_disk(world.actions());
+        require!(
+            balance.is_none() || balance == card.balance || may_be_unknown,
+            "card’s balance: {card:?}"
+        );
     }
     Ok(())
 }

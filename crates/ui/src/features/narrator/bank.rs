@@ -8,11 +8,12 @@ use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
-    ButtonStyle, Claim, Footer, FooterButton, Headline, Suggestion, Title, Tone, violation,
+    ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone, violation,
 };
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::lies::{is_accused, liars};
-use crate::model::queries::repair::is_damaged;
+use crate::model::standing::repair::is_damaged;
+use crate::model::standing::{Claim, Headline};
 use crate::platform::address::Display;
 use crate::widgets::Icon;
 use raftbank_why::Question;
@@ -150,7 +151,7 @@ impl Why {
         let named = reasons.filter(|reason| reason.is_about_extension());
         Self {
             is_open: input.is_explaining,
-            reason: headline.reason(world),
+            reason: headline.reason(input.simulation),
             question,
             extensions: named.map(|reason| reason.text).collect(),
             without_extensions: start

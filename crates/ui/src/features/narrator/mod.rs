@@ -17,12 +17,13 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::receipt::Receipt;
 use crate::features::sidebar::{
-    Alarm, ButtonStyle, Footer, FooterButton, Headline, Notice, Suggestion, Title, Tone, lie,
-    rules, violation,
+    Alarm, ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone, lie, rules,
+    violation,
 };
 use crate::model::command::{BankId, BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
+use crate::model::standing::Headline;
 use crate::platform::address::Display;
 use crate::widgets::Icon;
 use raftbank_bank::base::Set;

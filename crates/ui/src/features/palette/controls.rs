@@ -6,7 +6,8 @@ use super::{Entry, Group};
 use crate::features::settings::preset::{Preset, current_config};
 use crate::features::timeline::SPEEDS;
 use crate::model::command::{Command, Download};
-use crate::model::queries::{leader, most_advanced};
+use crate::model::standing::logs::Logs;
+use crate::model::standing::main_chain::MainChain;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::{Query, Tab, WorkspaceCommand};
 use crate::widgets::Icon;
@@ -30,9 +31,10 @@ pub(crate) fn presets(world: &World) -> [Entry; 3] {
     })
 }
 
-/// Offers the newest block with a payment, on the leader or else on the most advanced server.
+/// Offers the newest block with a payment, on the server that has the main chain.
 pub(crate) fn tamper(world: &World) -> Option<Entry> {
-    let server = leader(world).or_else(|| most_advanced(world))?;
+    let logs = Logs::of(world);
+    let server = MainChain::of(&logs).server()?;
     let indexes = (server.base().0 + 1..=server.raft().last_index().0).rev();
     let mut blocks = indexes.filter_map(|index| server.block_at(Index(index)));
     let index = blocks.find(|block| !block.body().transactions.is_empty())?.height();

@@ -5,15 +5,16 @@
 //! impossible action stays in its slot, disabled.
 
 use super::Suggestion;
-use super::claim::{Claim, Headline};
 use crate::model::command::Command;
-use crate::model::queries::actions::{self, can_afford, is_cut, minority_partition};
+use crate::model::queries::actions::{self, is_cut, minority_partition};
 use crate::model::queries::leader_id;
-use crate::model::queries::repair::needs_repair;
+use crate::model::standing::repair::needs_repair;
+use crate::model::standing::{BankChain, Claim, Headline};
 use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
+use raftbank_bank::base::ClientId;
 use raftbank_bank::channel::Settings;
-use raftbank_sim::sim::{Action, ActionKind, Chaos, LoadRate, World};
+use raftbank_sim::sim::{Action, ActionKind, Chaos, LoadRate, Simulation, World};
 use raftbank_sim::trace::{Event, EventKind, Trace};
 use raftbank_view::Status;
 
@@ -26,13 +27,26 @@ pub struct Actions {
 }
 
 impl Actions {
-    pub(crate) fn of(world: &World, trace: &Trace) -> Self {
+    pub(crate) fn of(simulation: &Simulation) -> Self {
+        let chain = BankChain::of(simulation);
+        let can_afford = |client: ClientId| {
+            chain.balance(client.account()).is_none_or(|balance| balance >= actions::AMOUNT)
+        };
+        Self::in_world(simulation.world(), simulation.trace(), &can_afford)
+    }
+
+    /// Like [`Self::of`], for a caller that has no [`BankChain`].
+    pub(crate) fn in_world(
+        world: &World,
+        trace: &Trace,
+        can_afford: &dyn Fn(ClientId) -> bool,
+    ) -> Self {
         let third = if is_cut(world) && !is_cut_at_random(world, trace) {
             button(Icon::Heal, "Heal the network", "H", "Restore every link", Some(Action::Heal))
         } else {
             partition(world)
         };
-        Self { slots: [pay(world), crash(world), third] }
+        Self { slots: [pay(world, can_afford), crash(world), third] }
     }
 }
 
@@ -59,7 +73,7 @@ fn is_cut_at_random(world: &World, trace: &Trace) -> bool {
     world.chaos() != Chaos::Off && latest_cut().is_some_and(|event| event.cause.is_some())
 }
 
-fn pay(world: &World) -> Suggestion {
+fn pay(world: &World, can_afford: &dyn Fn(ClientId) -> bool) -> Suggestion {
     let slot = |name: &str, about: &str, action| button(Icon::Pay, name, "P", about, action);
     let Some((name, action @ Action::Submit { client, .. })) = actions::pay(world) else {
         return slot("Pay somebody", "There is only one client", None);
@@ -67,7 +81,7 @@ fn pay(world: &World) -> Suggestion {
     if world.client(client).is_some_and(|client| client.may_submit(None).is_err()) {
         return slot(&name, &format!("{client} has too many pending requests"), None);
     }
-    let outlook = if can_afford(world, client) { "" } else { ", who can’t afford it" };
+    let outlook = if can_afford(client) { "" } else { ", who can’t afford it" };
     slot(&name, &format!("From {client}{outlook}"), Some(action))
 }
 
@@ -82,7 +96,11 @@ fn crash(world: &World) -> Suggestion {
 fn partition(world: &World) -> Suggestion {
     let slot = |about: &str, action| button(Icon::Cut, PARTITION, "X", about, action);
     let Some(groups) = minority_partition(world) else {
-        let why = if is_cut(world) { "A link is already cut" } else { "There is only one server" };
+        let why = if is_cut(world) {
+            "The network already has a cut"
+        } else {
+            "There is only one server"
+        };
         return slot(why, None);
     };
     let few = groups.iter().map(|group| group.len()).min().unwrap_or_default();
@@ -96,9 +114,10 @@ pub(crate) fn way_out(world: &World, headline: &Headline) -> Option<Suggestion> 
     let offer = |name: &str, command| Some(Suggestion::new(Icon::Load, name, "", command));
     if matches!(headline.leadership, Claim::TooDamaged(_)) && is_beyond_repair(world) {
         offer("Start a new bank", Command::Reset { seed: world.seed() })
-    } else if headline.loss_percent.is_some() {
+    } else if let Some(spoiled) = headline.spoiled {
+        let name = if spoiled.are_lost { "Stop losing messages" } else { "Stop damaging messages" };
         let settings = Settings { loss: 0, corruption: 0, ..*world.channel().settings() };
-        offer("Stop losing messages", Command::Act(Action::Network { settings }))
+        offer(name, Command::Act(Action::Network { settings }))
     } else if world.load().is_on() {
         offer("Stop the load", Command::Act(Action::Load { rate: LoadRate::OFF }))
     } else if world.chaos() != Chaos::Off {

@@ -6,8 +6,8 @@
 
 use super::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::model::command::{BankId, BanksCommand, Command, Download};
-use crate::model::queries::repair::REPAIR;
 use crate::model::selection::{Panel, Selection};
+use crate::model::standing::repair::REPAIR;
 use crate::widgets::Icon;
 use raftbank_bank::base::ServerId;
 use raftbank_engine::scenario::library::Entry;

@@ -3,10 +3,10 @@
 
 use super::{Alarm, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
 use crate::model::command::Command;
-use crate::model::queries::divergence::can_extend;
+use crate::model::queries::copies;
 use crate::model::queries::lies::{find, payments};
 use crate::model::queries::membership::{remove_member, with_member};
-use crate::model::queries::{copies, leader};
+use crate::model::standing::{Needs, can_extend, leader};
 use crate::text::prose::{block as block_name, short_time};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
@@ -54,13 +54,11 @@ pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction
 
 /// Whether the leader can commit a server's removal, which takes both the old and the new members.
 fn can_go_on_without(world: &World, liar: ServerId) -> bool {
-    let Some(leader) = leader(world) else { return false };
+    let Some(leader) = leader(world, Needs::CanCommit) else { return false };
     let old = leader.raft().membership();
     let new = with_member(old, liar, false, false);
     let others_are_honest = world.nodes().all(|(id, node)| id == liar || node.tricks().is_empty());
-    others_are_honest
-        && world.view().can_commit(leader.id())
-        && new.is_some_and(|new| can_extend(world, leader, &new))
+    others_are_honest && new.is_some_and(|new| can_extend(world, &world.view(), leader, &new))
 }
 
 /// Says what the two statements are. A `Text::Answer` is a follower's acknowledgement of a block.

@@ -1,11 +1,10 @@
-//! The sidebar's texts about the bank and the page: the [`Headline`], notices, alarms and receipts,
+//! The sidebar's texts about the bank and the page: the headline, notices, alarms and receipts,
 //! and the parts that they share with lessons. The [`narrator`](super::narrator) chooses among them.
 
 pub(crate) mod actions;
 pub(crate) mod announce;
 pub(crate) mod backup;
 pub(crate) mod banner;
-mod claim;
 pub(crate) mod imported_run;
 pub(super) mod lie;
 pub(crate) mod receipt;
@@ -22,10 +21,6 @@ mod wording;
 pub(crate) mod component;
 
 pub(crate) use actions::Actions;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-pub(crate) use claim::Absence;
-pub use claim::Claim;
-pub(crate) use claim::Headline;
 
 use crate::model::command::Command;
 use crate::widgets::Icon;

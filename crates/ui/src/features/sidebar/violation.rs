@@ -2,26 +2,26 @@
 //! edit behind it, a jump to the cause, and the way out of a broken bank.
 //!
 //! The checkers report the invariant and the event. The details come from that event, the trace
-//! before it, and the replies that clients received. Details that cannot be found are left out.
+//! before it, and the bank's standing. Details that cannot be found are left out.
 
 use super::{Alarm, ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
-use crate::model::queries::divergence::{StrandedPayment, stranded_payment};
-use crate::model::queries::repair::is_ruined;
-use crate::model::queries::{invariants, leader, lies, most_advanced};
+use crate::model::queries::{invariants, lies};
+use crate::model::standing::repair::is_ruined;
+use crate::model::standing::{BankChain, Loss, LossKind, Needs, leader};
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::{block, short_time};
 use crate::widgets::Icon;
-use raftbank_bank::bank::{Operation, RequestId, Verdict};
-use raftbank_bank::base::{AccountId, Endpoint, Index, Rule, ServerId, Term, Time};
-use raftbank_bank::client::{self, Status};
+use raftbank_bank::bank::Verdict;
+use raftbank_bank::base::{Endpoint, Index, Rule, ServerId, Term, Time};
+use raftbank_bank::chain::Block;
+use raftbank_bank::client;
 use raftbank_bank::server::{Fact, Packet, Server};
-use raftbank_raft::{Message, Role};
+use raftbank_raft::Message;
 use raftbank_sim::check::{Property, RuleEffect, Violation};
-use raftbank_sim::sim::{Simulation, World};
+use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::{Event, EventId, EventKind};
-use raftbank_why::holds;
 
 const UNKNOWN_PAST: &str = "The data that this bank started from cannot tell whether a server lied or \
                             a disk was edited. Raft tolerates neither.";
@@ -103,22 +103,24 @@ fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
 
 /// Describes a violation in one or two sentences.
 pub fn describe(simulation: &Simulation, found: &Violation) -> String {
-    let world = simulation.world();
-
     // Lost money matters more to a reader than the invariant that noticed it.
-    if let Some(lost) = lost(world) {
-        return lost.sentence();
-    }
-    if let Some(StrandedPayment { payment, server, index }) = stranded_payment(world) {
-        let (to, amount, place) = (payment.to, payment.amount, block(index));
-        return format!("{to}’s {amount} are gone. The bank went on without {server}’s {place}.");
+    let gap = Gap::of(simulation);
+    match (Loss::all(simulation).first(), gap) {
+        (Some(loss), Some(gap)) if gap.explains(loss) => {
+            let payment = loss.payment;
+            return format!("{} lost {}. {}", payment.to, payment.amount, gap.sentence(""));
+        }
+        (Some(loss), _) => return loss.describe(0),
+        (None, Some(gap)) if found.property != Property::StateMachineSafety => {
+            return gap.sentence("the committed ");
+        }
+        (None, _) => {}
     }
     let event = simulation.trace().get(found.event);
     let in_detail = match (found.property, event) {
         (Property::ElectionSafety, Some(event)) => two_leaders(simulation, event),
         (Property::OneVote, Some(event)) => two_votes(simulation, event),
         (Property::Linearizability, Some(event)) => stale_balance(simulation, event),
-        (Property::ExactlyOnce, _) => paid_twice(world),
         _ => None,
     };
     in_detail.unwrap_or_else(|| in_general(found.property))
@@ -142,64 +144,38 @@ fn in_general(property: Property) -> String {
     }
 }
 
-struct Payment {
-    id: RequestId,
-    to: AccountId,
-    amount: u64,
+/// A committed block that the leader lacked when it was elected. Its payments are not lost before
+/// the leader has committed another block in its place.
+struct Gap<'a> {
+    leader: &'a Server,
+    block: &'a Block,
 }
 
-/// A payment that was reported to its client as committed, but is no longer in the chain.
-struct Lost {
-    payment: Payment,
-    height: Index,
-    /// The leader that lacks it, and whether that leader has written another block at its index.
-    leader: Option<(ServerId, bool)>,
-}
-
-impl Lost {
-    fn sentence(&self) -> String {
-        let Payment { to, amount, .. } = self.payment;
-        let gone = format!("{to}’s {amount} are gone.");
-        let Some((leader, wrote)) = self.leader else { return gone };
-        let another = if wrote { " and wrote another in its place" } else { "" };
-        format!("{gone} {leader} became leader without {}{another}.", block(self.height))
+impl<'a> Gap<'a> {
+    /// Finds the first such block. One under the leader's snapshot cannot be checked.
+    fn of(simulation: &'a Simulation) -> Option<Self> {
+        let mut violations = simulation.checkers().violations();
+        violations.find(|found| found.property == Property::LeaderCompleteness)?;
+        let leader = leader(simulation.world(), Needs::Role)?;
+        let observed = BankChain::of(simulation).observed();
+        let indexes = (leader.base().0 + 1..=observed.height().0).map(Index);
+        let block = indexes.filter_map(|index| observed.block(index)).find(|block| {
+            block.term() < leader.raft().term() && leader.block_at(block.height()) != Some(block)
+        })?;
+        Some(Self { leader, block })
     }
-}
 
-/// Finds the earliest acknowledged payment that is missing from the leader's log, or from the most
-/// advanced one if nobody leads. A payment under a snapshot cannot be checked.
-fn lost(world: &World) -> Option<Lost> {
-    let leads = leader(world);
-    let reference = leads.or_else(|| most_advanced(world))?;
-    let requests = world.clients().flat_map(|client| client.requests());
-    let acknowledged = requests.filter_map(|state| match (state.status, state.request.operation) {
-        (
-            Status::Done { verdict: Verdict::Committed { height }, .. },
-            Operation::Transfer { to, amount },
-        ) => Some((Payment { id: state.request.id, to, amount }, height)),
-        _ => None,
-    });
-    let is_gone = |(payment, height): &(Payment, Index)| {
-        let mut blocks = reference.raft().log().iter();
-        *height > reference.base() && !blocks.any(|(_, block)| holds(block, payment.id))
-    };
-    let (payment, height) = acknowledged.filter(is_gone).min_by_key(|(_, height)| *height)?;
-    let wrote = |leader: &Server| {
-        leader.block_at(height).is_some_and(|block| block.term() == leader.raft().term())
-    };
-    let leader = leads.map(|leader| (leader.id(), wrote(leader)));
-    Some(Lost { payment, height, leader })
-}
+    fn explains(&self, loss: &Loss) -> bool {
+        loss.kind == LossKind::Moved(0) && loss.payment.index() == Some(self.block.height())
+    }
 
-/// Describes the first payment that occurs twice in the chain.
-fn paid_twice(world: &World) -> Option<String> {
-    let reference = leader(world).or_else(|| most_advanced(world))?;
-    let blocks = reference.raft().log().iter();
-    let all: Vec<_> = blocks.flat_map(|(_, block)| &block.body().transactions).collect();
-    let is_repeat = |at: &usize| all[..*at].iter().any(|earlier| earlier.id == all[*at].id);
-    let payment = all[(1..all.len()).find(is_repeat)?];
-    let (from, to) = (payment.from(), payment.to);
-    Some(format!("{from} paid {to} {} once, but the bank moved the money twice.", payment.amount))
+    /// Says what the leader lacks. `article` goes before the block's name.
+    fn sentence(&self, article: &str) -> String {
+        let (leader, index) = (self.leader, self.block.height());
+        let own = leader.block_at(index).filter(|block| block.term() == leader.raft().term());
+        let another = if own.is_some() { " and wrote another in its place" } else { "" };
+        format!("{} became leader without {article}{}{another}.", leader.id(), block(index))
+    }
 }
 
 /// Names the earlier leader of the term that `event` elects another one for.
@@ -239,7 +215,7 @@ fn stale_balance(simulation: &Simulation, event: &Event) -> Option<String> {
     let Answered { from, verdict: Verdict::Balance { height, .. }, .. } = answer else {
         return None;
     };
-    let is_outdated = *height < simulation.checkers().committed().height();
+    let is_outdated = *height < BankChain::of(simulation).height();
     is_outdated.then(|| format!("{from} told {client} a balance from an outdated chain."))
 }
 
@@ -269,22 +245,19 @@ fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestio
     }
 }
 
-/// Finds the first vote for a leader that lacks a payment, by a server that had the payment.
+/// Finds the first vote for a leader that lacks a committed block, by a server that had the block.
 fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
     let world = simulation.world();
     // With the election restriction, every vote was right for the logs as they were then.
     if world.config().rules.is_on(Rule::ElectionRestriction) {
         return None;
     }
-    let Lost { payment, leader: Some((leader, _)), .. } = lost(world)? else { return None };
-    let leads = world.server(leader).filter(|server| server.raft().role() == Role::Leader)?;
-    let term = leads.raft().term();
+    let gap = Gap::of(simulation)?;
+    let (leader, term) = (gap.leader.id(), gap.leader.raft().term());
     let trace = simulation.trace();
     let had = |server: ServerId, by: EventId| {
         trace.iter().take_while(|event| event.id < by).any(|event| match &event.what {
-            EventKind::Server(who, Fact::Appended(block)) => {
-                *who == server && holds(block, payment.id)
-            }
+            EventKind::Server(who, Fact::Appended(block)) => *who == server && block == gap.block,
             _ => false,
         })
     };

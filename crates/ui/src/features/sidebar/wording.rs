@@ -1,10 +1,13 @@
 //! Words a [`Headline`], the sidebar's summary of who leads and which servers are missing. It also
 //! words the two sentences behind the headline's "Why?" button.
 
-use super::claim::{Absence, Claim, Headline};
-use crate::text::prose::{all_servers, names, out_of, quorum_size, short_time};
+use crate::model::queries::members;
+use crate::model::standing::{Absence, BankChain, Claim, Contacts, Headline, Spoiled};
+use crate::text::prose::{
+    all_servers, block, count_in_words, names, out_of, quorum_size, short_time,
+};
 use raftbank_bank::base::{ServerId, Time};
-use raftbank_sim::sim::World;
+use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::{capitalize, list, plural};
 
 /// The most groups of absent servers that a headline names. Beyond that, it counts them.
@@ -48,8 +51,9 @@ impl Headline {
     /// Joins the clauses. A loss of messages takes the place of "all are up", and follows anything else.
     fn sentences(&self, tense: Tense) -> String {
         let [first, second] = self.clauses(tense);
-        let loss =
-            self.loss_percent.map(|percent| format!("{percent}% of messages {} lost", tense.be(2)));
+        let loss = self.spoiled.map(|spoiled| {
+            format!("{}% of messages {} {}", spoiled.percent, tense.be(2), fate(spoiled))
+        });
         let is_all_well = self.absent.is_empty()
             && matches!(self.leadership, Claim::Leads(_) | Claim::NoLeaderYet);
         let second = (loss.is_none() || !is_all_well).then(|| capitalize(&second));
@@ -65,9 +69,17 @@ impl Headline {
         // why not.
         let first = match &self.leadership {
             Claim::Leads(leader) => format!("{leader} {is} the leader"),
-            Claim::NoLeaderYet if self.loss_percent.is_none() => format!("{no_leader} yet"),
+            Claim::NoLeaderYet if self.spoiled.is_none() => format!("{no_leader} yet"),
             Claim::NoLeaderYet | Claim::NoLeader => no_leader,
             Claim::MajorityWithoutLeader => format!("the majority {has} no leader yet"),
+            Claim::Unanswered { leader, hears } => {
+                let whom = match hears[..] {
+                    [] => "no other voter".to_owned(),
+                    _ => format!("only {}", names(hears)),
+                };
+                let hear = if tense == Tense::Past { "heard" } else { "hears" };
+                format!("{leader} {is} still the leader, but {hear} {whom}")
+            }
             Claim::NoMajority { leader } => {
                 let first =
                     leader.map_or(no_leader, |leader| format!("{leader} {is} still the leader"));
@@ -93,8 +105,12 @@ impl Headline {
 
     /// Writes `all five servers`, unless the picture has further ones.
     fn all_members(&self) -> String {
-        let all = all_servers(self.members);
-        if self.has_outsiders { all.replace("server", "member") } else { all }
+        all_servers(self.members).replace("server", self.noun())
+    }
+
+    /// Returns the word for a member. If the picture has further servers, that cannot be `server`.
+    fn noun(&self) -> &'static str {
+        if self.has_outsiders { "member" } else { "server" }
     }
 
     /// Whether too few servers run for a majority, whatever the network does.
@@ -109,18 +125,18 @@ impl Headline {
     /// Writes `three of five servers have crashed`.
     fn count_of_absent(&self, tense: Tense) -> String {
         let count = self.absent_count();
-        let state = match &self.absent[..] {
-            _ if self.members == 1 => return self.absences(tense),
-            [(reason, _)] => predicate(*reason, count, tense),
-            _ => format!("{} unavailable", tense.be(count)),
-        };
-        format!("{} servers {state}", out_of(count, self.members))
+        let subject = format!("{} {}s", out_of(count, self.members), self.noun());
+        match &self.absent[..] {
+            _ if self.members == 1 => self.absences(tense),
+            [(reason, _)] => clause(&subject, *reason, count, tense),
+            _ => format!("{subject} {} unavailable", tense.be(count)),
+        }
     }
 
     /// Names the absent servers with their reasons. If there are too many, it gives no reasons.
     fn absences(&self, tense: Tense) -> String {
         let clause = |(reason, servers): &(Absence, Vec<ServerId>)| {
-            format!("{} {}", names(servers), predicate(*reason, servers.len(), tense))
+            clause(&names(servers), *reason, servers.len(), tense)
         };
         let absent: Vec<ServerId> = self.absent.iter().flat_map(|(_, ids)| ids.clone()).collect();
         match self.absent.len() {
@@ -132,10 +148,10 @@ impl Headline {
         }
     }
 
-    /// Explains the headline in two sentences. `world` must be the one that it describes.
-    pub(crate) fn reason(&self, world: &World) -> String {
-        let view = world.view();
-        let members = view.members().expect("a world knows its members");
+    /// Explains the headline in two sentences. `simulation` must be the one that it describes.
+    pub(crate) fn reason(&self, simulation: &Simulation) -> String {
+        let world = simulation.world();
+        let members = &members(world);
         // During a change of members, the servers may disagree on how many that is.
         let needed = if members.is_joint() {
             "a majority".to_owned()
@@ -144,11 +160,23 @@ impl Headline {
         };
         match &self.leadership {
             Claim::Leads(leader) => self.why_it_leads(*leader, world),
+            Claim::Unanswered { leader, .. } => {
+                let contacts = Contacts::of(&world.view(), *leader).expect("it runs");
+                let unheard = Vec::from_iter(contacts.unheard());
+                let count = unheard.len();
+                format!(
+                    "{} {} {leader}, but {} answers are lost. A leader commits a block only once a \
+                     majority has answered.",
+                    list(&unheard),
+                    plural(count, "hears", "hear"),
+                    plural(count, "its", "their")
+                )
+            }
             Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader
-                if self.loss_percent.is_some() =>
+                if self.spoiled.is_some() =>
             {
-                "A server that hears no heartbeats asks the others for votes. Lost messages can \
-                 depose a leader, and delay an election."
+                "A server that hears no heartbeats asks the others for votes. Missing messages \
+                 can depose a leader, and delay an election."
                     .to_owned()
             }
             Claim::NoLeaderYet | Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
@@ -158,16 +186,14 @@ impl Headline {
             Claim::NoMajority { .. } => format!(
                 "Electing a leader or committing a block takes a majority of {}. No server can get \
                  that, so the bank waits instead of risking two chains.",
-                if members.is_joint() { "both the old and the new members" } else { "the members" }
+                if members.is_joint() { "both the old and the new voters" } else { "the voters" }
             ),
             Claim::TooDamaged(_) => {
                 "A server with a damaged disk does not start, or withholds its vote, because it \
                  may lack committed blocks. Too few votes remain."
                     .to_owned()
             }
-            Claim::AllDown => "The disks keep their blocks, but only a running server \
-                 can answer. The bank opens again once it has elected a leader."
-                .to_owned(),
+            Claim::AllDown => what_the_disks_keep(BankChain::of(simulation)),
         }
     }
 
@@ -178,7 +204,7 @@ impl Headline {
         let mut supporters = view.authority(leader).expect("it can commit").supporters;
         supporters.counted.retain(|id| !self.servers(Absence::OtherChain).contains(id));
         if !supporters.is_quorum() {
-            return "A server never gives up a block that it has committed. So too few \
+            return "In this bank, a server keeps a block that it knows is committed. So too few \
                     can store the leader’s next block."
                 .to_owned();
         }
@@ -206,13 +232,34 @@ impl Headline {
     }
 }
 
-/// Says what is the matter with this many servers: `have crashed`.
-fn predicate(reason: Absence, servers: usize, tense: Tense) -> String {
+/// Says whether a bank in which no server runs still has its chain.
+fn what_the_disks_keep(chain: BankChain) -> String {
+    let last = block(chain.height());
+    match chain.holders().len() {
+        0 => format!("No disk has the committed {last} any more. A restart cannot bring it back."),
+        disks => format!(
+            "Only a running server can answer. The committed {last} is still on {}.",
+            count_in_words(disks, "disk")
+        ),
+    }
+}
+
+fn fate(spoiled: Spoiled) -> &'static str {
+    match (spoiled.are_lost, spoiled.are_damaged) {
+        (true, true) => "lost or damaged",
+        (false, true) => "damaged, and discarded",
+        (_, false) => "lost",
+    }
+}
+
+/// Says what is the matter with the `subject`, which is this many servers: `S1 and S2 have crashed`.
+fn clause(subject: &str, reason: Absence, servers: usize, tense: Tense) -> String {
     let (are, have) = (tense.be(servers), tense.have(servers));
     let cannot = if tense == Tense::Past { "could not" } else { "cannot" };
     let (verb, rest) = match reason {
         Absence::CutOff => (are, "cut off"),
         Absence::CannotReach => (cannot, "reach the leader"),
+        Absence::Unheard => return format!("the leader {cannot} hear {subject}"),
         Absence::CannotHear => (cannot, "hear the leader"),
         Absence::OtherChain => (are, "on another chain"),
         Absence::Paused => (are, "paused"),
@@ -221,5 +268,5 @@ fn predicate(reason: Absence, servers: usize, tense: Tense) -> String {
         Absence::DiskFull => (have, "no disk space"),
         Absence::Damaged => (have, plural(servers, "a damaged disk", "damaged disks")),
     };
-    format!("{verb} {rest}")
+    format!("{subject} {verb} {rest}")
 }

@@ -2,7 +2,7 @@
 //! hashes, funds, signatures, and the other servers' copies. Each is called a *defence*.
 
 use crate::features::chain_strip::hash::{ShortHash, requirement};
-use crate::model::queries::logs::{Log, Logs};
+use crate::model::standing::logs::{Log, Logs};
 use crate::model::tamper::{BlockStatus, Tampering};
 use raftbank_bank::bank::{Outcome, Transaction};
 use raftbank_bank::base::{Endpoint, ServerId};

@@ -11,8 +11,8 @@ pub(crate) mod defences;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::model::queries::logs::Logs;
-use crate::model::queries::repair::{REPAIR, needs_repair};
+use crate::model::standing::logs::Logs;
+use crate::model::standing::repair::{REPAIR, needs_repair};
 use crate::model::tamper::{BlockStatus, Reaction, TamperCommand, Tampering};
 use crate::text::prose::number;
 use defences::{Change, Defence, Verdict};

@@ -3,8 +3,8 @@
 use super::TamperPanel;
 use crate::features::workspace::chain::chain;
 use crate::features::workspace::testing::{Bank, act, advance, from_scenario};
-use crate::model::queries::logs::Logs;
 use crate::model::selection::UiState;
+use crate::model::standing::logs::Logs;
 use crate::model::tamper::{Reaction, Tampering};
 use expect_test::expect;
 use raftbank_bank::base::{Index, ServerId};

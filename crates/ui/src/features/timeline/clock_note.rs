@@ -1,6 +1,6 @@
 //! The note with which the timeline explains a still clock.
 
-use crate::model::queries::awaited::Awaited;
+use crate::model::standing::Awaited;
 
 /// The reason to point out that the clock stands still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@
 //! or a commit index.
 
 use super::auto_speed::progress;
-use crate::model::queries::awaited::Awaited;
+use crate::model::standing::Awaited;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::{Chaos, World};
 

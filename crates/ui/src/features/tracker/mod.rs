@@ -12,6 +12,8 @@ mod rows;
 mod tests;
 
 use crate::features::clients::Account;
+use crate::model::queries::faults;
+use crate::model::standing::{BankChain, Loss};
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule};
@@ -71,10 +73,10 @@ impl Tracker {
         let Some(progress) = why::progress(simulation.world(), simulation.trace(), id) else {
             return Self::from_chain(simulation, id);
         };
-        let (status, tone) = if Account::of(simulation, id.client).has_lost(id) {
-            ("paid, then lost", RowState::Failed)
-        } else {
-            status(&progress)
+        let state = Account::of(simulation, id.client).request(id)?;
+        let (status, tone) = match Loss::of(simulation, state) {
+            Some(loss) => (loss.status(), RowState::Failed),
+            None => status(&progress),
         };
         // A mined block is open while it may still be committed or overwritten.
         let is_open = |(_, milestone): &(_, Milestone)| {
@@ -98,7 +100,7 @@ impl Tracker {
     /// Builds the tracker for a run in which the user has asked for nothing: the newest payment that
     /// the bank has recovered, or else the steps that a payment will take.
     fn without_request(simulation: &Simulation) -> Self {
-        let (world, committed) = (simulation.world(), simulation.checkers().committed());
+        let world = simulation.world();
         let makes_requests = |stamped: &Stamped| {
             matches!(stamped.action.kind(), ActionKind::Submit { .. } | ActionKind::Load { .. })
         };
@@ -106,10 +108,8 @@ impl Tracker {
         if world.load().is_on() || world.actions().iter().any(makes_requests) {
             return Self::preview();
         }
-        let blocks = (1..=committed.height().0)
-            .rev()
-            .take(SEARCH_MAX)
-            .map_while(|index| committed.block(Index(index)));
+        let blocks = BankChain::of(simulation).blocks().take(SEARCH_MAX);
+        let blocks = blocks.filter(|block| block.height() > Index::ZERO);
         let newest = blocks.flat_map(|block| block.body().transactions.last()).next();
         newest
             .and_then(|payment| Self::from_chain(simulation, payment.id))
@@ -199,8 +199,6 @@ fn status(progress: &RequestProgress) -> (&'static str, RowState) {
     let milestones = || progress.milestones.iter().map(|(_, milestone)| milestone);
     let was_repeated = milestones().any(|milestone| matches!(milestone, Milestone::SentAgain(_)));
     match (progress.reply, rows::times_paid(progress)) {
-        (_, 2) => ("paid twice", RowState::Failed),
-        (_, 3..) => ("paid again", RowState::Failed),
         (None, 0) => ("pending", RowState::Current),
         (None, _) => ("committed", RowState::Current),
         (Some(Verdict::Committed { .. }), 1) if was_repeated => ("paid once", RowState::Done),
@@ -245,10 +243,9 @@ impl Follower {
         let earlier = self.latest.take().filter(|(_, of, at)| *of == branch && *at <= turn);
         let earlier = earlier.map(|(tracker, ..)| tracker);
         let wanted = self.wanted(world).or(earlier.as_ref().and_then(|tracker| tracker.request));
+        let may_lose = !simulation.checkers().is_clean() || faults::edits_a_disk(world.actions());
         let followed = earlier
-            .filter(|tracker| {
-                tracker.is_final && tracker.request == wanted && simulation.checkers().is_clean()
-            })
+            .filter(|tracker| tracker.is_final && tracker.request == wanted && !may_lose)
             .or_else(|| Tracker::of(simulation, wanted?).map(Rc::new));
         self.latest = followed.map(|tracker| (tracker, branch, turn));
     }

@@ -1,7 +1,7 @@
 //! The default actions behind buttons and shortcuts, worked out for the current world.
 
-use super::repair::{is_damaged, needs_repair};
 use super::{client_ids, leader_id, most_advanced};
+use crate::model::standing::repair::{is_damaged, needs_repair};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{ClientId, Endpoint, ServerId, majority};
 use raftbank_bank::channel::Groups;
@@ -9,7 +9,7 @@ use raftbank_sim::sim::{Action, World};
 use raftbank_text::capitalize;
 
 /// The amount of the default payment.
-const AMOUNT: u64 = 10;
+pub(crate) const AMOUNT: u64 = 10;
 
 /// Returns the default payment and its label (`Pay Bob 10`): the second client is paid by the first
 /// other client who can afford it. If nobody can, the first one tries. Returns `None` if there is

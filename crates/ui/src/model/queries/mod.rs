@@ -1,33 +1,33 @@
 //! Read-only queries about a simulated world that several features need. Those about Raft forward
-//! to [`ClusterView`](raftbank_view::ClusterView).
+//! to [`ClusterView`](raftbank_view::ClusterView), and those about the bank's [`standing`] to that.
 
 pub(crate) mod action_text;
 pub(crate) mod actions;
-pub(crate) mod awaited;
 pub(crate) mod breaches;
 mod condition;
-pub(crate) mod divergence;
 pub(crate) mod faults;
 pub(crate) mod glossary;
 pub(crate) mod invariants;
 pub(crate) mod isolation;
 pub(crate) mod labels;
 pub(crate) mod lies;
-pub(crate) mod logs;
-pub(crate) mod losses;
-pub(crate) mod main_chain;
+pub(crate) mod loss_text;
 pub(crate) mod membership;
 pub(crate) mod messages;
 pub(crate) mod regroup;
-pub(crate) mod repair;
 pub(crate) mod rules;
 
+pub use super::standing::members;
+pub(crate) use super::standing::{is_paid_in, running};
 pub use crate::widgets::entry::term_tint;
 pub use condition::{Condition, term_and_commit};
 pub(crate) use raftbank_bank::bank::refusals;
 
+use super::standing::logs::Logs;
+use super::standing::main_chain::MainChain;
+use super::standing::{self, Needs};
 use raftbank_bank::bank::{Operation, Outcome, RequestId, Seen};
-use raftbank_bank::base::{ClientId, Index, Membership, ServerId};
+use raftbank_bank::base::{ClientId, Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
@@ -36,27 +36,18 @@ use raftbank_sim::sim::{Simulation, World};
 use raftbank_view::Tally;
 use raftbank_why::holds_request;
 
-/// Returns the server that leads the cluster, as `ClusterView::leader` defines it.
+/// Returns the server that has the leader's role in the latest term. It may be unable to commit.
 pub fn leader(world: &World) -> Option<&Server> {
-    world.server(world.view().leader()?.id)
+    standing::leader(world, Needs::Role)
 }
 
 pub fn leader_id(world: &World) -> Option<ServerId> {
     leader(world).map(Server::id)
 }
 
-/// Iterates over the servers that are up, including paused ones.
-pub(crate) fn running(world: &World) -> impl Iterator<Item = &Server> {
-    world.nodes().filter_map(|(_, node)| node.server())
-}
-
-/// Returns the running server that has applied the most blocks.
+/// Returns the running server with the newest committed chain.
 pub fn most_advanced(world: &World) -> Option<&Server> {
-    running(world).max_by_key(|server| (server.applied(), server.raft().term()))
-}
-
-pub fn members(world: &World) -> Membership {
-    world.view().members().expect("a world knows its members").clone()
+    standing::newest_committed(running(world))
 }
 
 pub fn voters_up(world: &World) -> Vec<&Server> {
@@ -91,10 +82,8 @@ pub fn voters_reached(world: &World, id: ServerId) -> usize {
 /// Predicts a client's balance once the newest blocks are committed. Its unanswered payments that
 /// are only in another log, such as a partitioned leader's, are subtracted too.
 pub fn pending_balance(world: &World, id: ClientId) -> Option<u64> {
-    // Without a leader, the server with the most up-to-date log is the likeliest next one.
-    let last = |server: &&Server| (server.tip().term(), server.tip().height());
-    let ahead = leader(world).or_else(|| running(world).max_by_key(last))?;
-    let ledger = ahead.pending_ledger();
+    let logs = Logs::of(world);
+    let ledger = MainChain::of(&logs).server()?.pending_ledger();
 
     // That ledger lacks the pending payments that only another server has mined.
     let open =
@@ -121,11 +110,6 @@ fn is_in_a_block(world: &World, id: RequestId) -> bool {
             .filter_map(|index| server.block_at(index))
             .any(|block| holds_request(world, block, id))
     })
-}
-
-/// Whether a block has a request's payment, and did not refuse it.
-pub(crate) fn is_paid_in(block: &Block, id: RequestId) -> bool {
-    block.receipts().any(|(payment, outcome)| payment.id == id && outcome == Outcome::Applied)
 }
 
 /// Whether a block has a request's payment, and refused it. The client may not know that yet.

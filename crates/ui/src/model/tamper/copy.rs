@@ -4,7 +4,7 @@
 //! server, so the result follows an undo or a repair.
 
 use super::{BlockStatus, Tampering};
-use crate::model::queries::logs::{Held, Log, Logs};
+use crate::model::standing::logs::{Held, Log, Logs};
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::{Block, forge};

@@ -11,7 +11,7 @@ mod forecast;
 
 pub(crate) use forecast::Reaction;
 
-use crate::model::queries::logs::{Log, Logs};
+use crate::model::standing::logs::{Log, Logs};
 use crate::text::input;
 use raftbank_bank::bank::{Ledger, Transaction};
 use raftbank_bank::base::{ClientId, Index, ServerId};

@@ -10,8 +10,8 @@ use crate::features::timeline::auto_speed::Demand;
 use crate::features::timeline::clock_note::ClockNote;
 use crate::features::timeline::rest::Rest;
 use crate::model::holds::{Holds, Owner};
-use crate::model::queries::awaited::Awaited;
 use crate::model::selection::Panel;
+use crate::model::standing::Awaited;
 use crate::platform::address::Display;
 
 /// The reasons for which a run that is not paused stands still.

@@ -174,7 +174,7 @@ impl Controller {
             && !page.has_compare_steps()
             && page.comparison.is_none()
         {
-            page.actions = Some(Rc::new(Actions::of(world, self.simulation().trace())));
+            page.actions = Some(Rc::new(Actions::of(self.simulation())));
         }
         self.fill_sidebar(&mut page);
         page

@@ -3,7 +3,7 @@
 use super::{OpenRun, Session};
 use crate::features::sidebar::banner::Banner;
 use crate::model::queries::Condition;
-use crate::model::queries::repair::needs_repair;
+use crate::model::standing::repair::needs_repair;
 
 impl Session {
     /// Lists the banners for the run that is shown.

@@ -7,8 +7,7 @@
 
 use super::switch::{Change, Target};
 use super::{OpenRun, Session, SessionError, bank, names};
-use crate::model::queries::divergence::newest_committed;
-use crate::model::queries::running;
+use crate::model::standing::{newest_committed, running};
 use raftbank_bank::disk::order::ORDER_KEY;
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::World;

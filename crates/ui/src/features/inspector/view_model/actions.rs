@@ -2,8 +2,8 @@
 
 use crate::features::inspector::ActionButton;
 use crate::model::command::Command;
-use crate::model::queries::repair::REPAIR;
 use crate::model::server_actions::{self, ServerAction, Verb};
+use crate::model::standing::repair::REPAIR;
 use crate::model::workspace::Query;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::World;

@@ -6,9 +6,10 @@ use super::request_history::mined;
 use super::{Moment, fact, server, since};
 use crate::features::inspector::{ActionButton, Contrast, Fact, HashLabel, Inspector, Subject};
 use crate::model::command::Command;
-use crate::model::queries::logs::{Held, Log};
 use crate::model::queries::{block_copies, can_talk, leader, refusals};
 use crate::model::selection::UiState;
+use crate::model::standing::BankChain;
+use crate::model::standing::logs::{Held, Log};
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
@@ -120,7 +121,7 @@ pub(crate) fn explain(
 
 /// Says how a block was committed: by its own leader, or along with a block of a later term.
 fn committed(simulation: &Simulation, index: Index) -> String {
-    let block = |index| simulation.checkers().committed().block(index);
+    let block = |index| BankChain::of(simulation).block(index);
     // The first server to commit it was a leader, whose commit index then named the deciding block.
     let mut commits = simulation.trace().iter().filter_map(|event| match event.what {
         EventKind::Server(_, ServerFact::Committed(last)) => Some((event.at, last)),

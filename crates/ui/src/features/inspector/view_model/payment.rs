@@ -5,6 +5,7 @@ use crate::features::inspector::{ActionButton, Copies, Inspector, Subject};
 use crate::model::command::{Command, Download};
 use crate::model::queries::{block_copies, is_refused_in, leader};
 use crate::model::selection::Selection;
+use crate::model::standing::{self, Needs};
 use crate::model::workspace::requests::RequestSummary;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
@@ -214,7 +215,7 @@ fn next(
     let id = state.request.id;
     let at = world.client(id.client)?.resend_at(id.seq)?;
     let left = why::took(at.since(world.now()));
-    let able = leader(world).filter(|leader| world.view().can_commit(leader.id()));
+    let able = standing::leader(world, Needs::CanCommit);
     let again = match able {
         Some(able) if stuck_at.is_some_and(|at| at != able.id()) => {
             format!("{} asks again in {left}. By now {} leads a majority.", id.client, able.id())

@@ -3,6 +3,7 @@
 
 use super::{ReadStorage, actions, fact, paper, since};
 use crate::model::server_actions::ServerAction;
+use crate::model::standing::BankChain;
 use raftbank_bank::base::{Endpoint, Index, Rule, ServerId};
 use raftbank_bank::disk::Image;
 use raftbank_bank::disk::layout::{Key, ServerKey, server_prefix};
@@ -124,7 +125,7 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let block = server.block_at(next)?;
     let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
     let missing = block_copies(simulation, block).missing();
-    let is_committed = simulation.checkers().committed().block(next) == Some(block);
+    let is_committed = BankChain::of(simulation).block(next) == Some(block);
     let needs = match missing {
         _ if is_committed => format!("to hear that block {next} is committed"),
         _ if !is_leader => format!("block {next} is not committed yet"),

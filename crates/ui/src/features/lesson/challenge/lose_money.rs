@@ -6,12 +6,10 @@ use super::{cue, listed};
 use crate::features::lesson::narration::lesson_button;
 use crate::features::lesson::page::{ChallengePage, Means};
 use crate::features::lesson::player::{LessonPlayer, Phase};
-use crate::features::sidebar::{
-    ButtonStyle, Claim, Footer, FooterButton, Headline, Suggestion, Title, Tone,
-};
+use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{Command, LessonCommand, SearchCommand};
-use crate::model::queries::losses::{self, Loss, LossKind};
-use crate::model::queries::{block_copies, faults, rules};
+use crate::model::queries::{faults, rules};
+use crate::model::standing::{BankChain, Claim, Headline, Loss, LossKind};
 use crate::text::prose::count_in_words;
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
@@ -34,9 +32,9 @@ pub(super) fn narration(
     let actions = world.actions().get(round.from.actions..).unwrap_or_default();
     // The past, other branches and the solution are not graded, but they are counted too.
     let losses =
-        if progress.losses.is_empty() { losses::losses(world) } else { progress.losses.clone() };
+        if progress.losses.is_empty() { Loss::all(simulation) } else { progress.losses.clone() };
     let faults = faults::list(actions, simulation.checkers().committed()).len();
-    let lost = losses::total(&losses);
+    let lost = losses.iter().map(Loss::amount).fold(0, u64::saturating_add);
     let mut page = ChallengePage {
         counters: vec![
             (thousands(faults as u64), plural(faults, "fault", "faults")),
@@ -50,7 +48,7 @@ pub(super) fn narration(
 
     // Once money is lost, the loss and its cause take the place of the task.
     if let Some(first) = losses.first() {
-        page.headline = losses::describe(first, &losses);
+        page.headline = first.describe(losses.len() - 1);
         page.explanation = Some(cause(first, round, actions, simulation));
     }
     match player.progress() {
@@ -116,9 +114,8 @@ fn open(
 
 /// Says why the latest fault has cost no money, while all rules are on.
 fn why_it_survived(fault: ActionKind, simulation: &Simulation) -> String {
-    let committed = simulation.checkers().committed();
-    let copies = committed.block(committed.height()).map(|last| block_copies(simulation, last));
-    let reason = match (fault, copies) {
+    let holders = BankChain::of(simulation).holders().len();
+    let reason = match (fault, holders) {
         (ActionKind::Partition { .. } | ActionKind::Isolate { .. } | ActionKind::Cut { .. }, _) => {
             "Only a side with a majority can commit, so there is still one chain.".to_owned()
         }
@@ -128,8 +125,8 @@ fn why_it_survived(fault: ActionKind, simulation: &Simulation) -> String {
         (ActionKind::Tamper { .. }, _) => {
             "A follower checks each block, and refuses one that was changed.".to_owned()
         }
-        (_, Some(copies)) if !copies.counted.is_empty() => {
-            let servers = count_in_words(copies.counted.len(), "server");
+        (_, 1..) => {
+            let servers = count_in_words(holders, "server");
             format!("The last committed block is still on {servers}.")
         }
         _ => "At least one server still has every payment.".to_owned(),
@@ -213,7 +210,7 @@ fn cause(loss: &Loss, round: Round, actions: &[Stamped], simulation: &Simulation
     // After edits of disks, the missing rule is blamed only if its own invariant is violated, and
     // the loss is not that of a payment's last copy.
     let has_edits = faults::edits_a_disk(actions);
-    let blames_edits = has_edits && loss.kind == LossKind::NoCopy;
+    let blames_edits = has_edits && matches!(loss.kind, LossKind::NoCopy(_));
     match round.rule().filter(|rule| !has_edits || (is_violated(rule) && !blames_edits)) {
         Some(rule) => format!("This rule would have prevented it: {}", rules::label(rule)),
         None if has_edits => "No rule prevents that. Raft counts on disks keeping what was saved, \

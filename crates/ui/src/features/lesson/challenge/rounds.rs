@@ -3,9 +3,9 @@
 //! Its scenario has several runs, which the page offers as *rounds*: the first with all rules on,
 //! and each other one with one rule off. The visitor takes over at a run's step or goal, and the
 //! rest of that run is the round's solution. A round has no time limit, and is won by a
-//! loss (`queries::losses`) rather than by the goal's condition.
+//! loss (`standing::Loss`) rather than by the goal's condition.
 
-use crate::model::queries::losses::{Loss, losses};
+use crate::model::standing::Loss;
 use raftbank_bank::base::Rule;
 use raftbank_bank::server::Fact;
 use raftbank_engine::scenario::{Moment, Playback, PreparedLesson};
@@ -64,7 +64,7 @@ impl RoundProgress {
             return false;
         }
         if trace.after(seen).any(may_reveal_loss) {
-            self.losses = losses(world);
+            self.losses = Loss::all(simulation);
         }
         // The first call gives no cue, because its events are the round's scripted set-up. Nor is
         // there another cue once a move has violated an invariant.

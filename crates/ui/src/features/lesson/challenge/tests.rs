@@ -7,8 +7,8 @@ use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
 use crate::features::sidebar::{ButtonStyle, Tone};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::faults::edits_a_disk;
-use crate::model::queries::losses::{self, LossKind, losses};
 use crate::model::queries::rules;
+use crate::model::standing::{Loss, LossKind};
 use crate::testing::{act, end_of, new_simulation, run_ms, sample_random_run};
 use raftbank_bank::base::{Index, Rule, Rules, Span};
 use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
@@ -91,8 +91,9 @@ fn with_all_rules_on_random_runs_lose_nothing_unless_every_copy_is_edited_away()
     for seed in 0..effort(6, 24) {
         sample_random_run(seed, 7, |simulation| {
             let world = simulation.world();
-            for loss in losses(world) {
-                let is_destroyed = loss.kind == LossKind::NoCopy && edits_a_disk(world.actions());
+            for loss in Loss::all(&simulation) {
+                let is_destroyed =
+                    matches!(loss.kind, LossKind::NoCopy(_)) && edits_a_disk(world.actions());
                 assert!(is_destroyed, "seed {seed} at {}: {loss:?}", world.now());
             }
             longest = longest.max(simulation.checkers().committed().height().0);
@@ -109,7 +110,7 @@ fn random_faults_lose_money_once_requests_are_forgotten() {
         act(&mut simulation, "chaos hostile");
         let sample = |_| {
             run_ms(&mut simulation, 50);
-            losses::total(&losses(simulation.world()))
+            Loss::all(&simulation).iter().map(Loss::amount).sum::<u64>()
         };
         (0..200).map(sample).max()
     };
@@ -166,7 +167,7 @@ fn each_rule_on_offer_loses_money_and_is_named() {
     let offers = first.narration().suggestions;
     let reports = [
         "Alice was charged twice: the payment was 10, but 20 left the account.",
-        "Alice was charged too much: the payment was 10, but 11 left the account.",
+        "Alice was charged wrongly: the payment was 10, but 11 left the account.",
         "Bob lost 10. Alice’s payment of 10 was reported as paid, but the chain went on without it.",
     ];
     assert_eq!(offers.len(), reports.len());

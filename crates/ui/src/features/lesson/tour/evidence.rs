@@ -1,6 +1,7 @@
 //! The facts about a bank on which the tour's tasks and sentences rest.
 
 use crate::model::queries::running;
+use crate::model::standing::BankChain;
 use raftbank_bank::bank::{Transaction, Verdict};
 use raftbank_bank::base::{Index, ServerId, Time};
 use raftbank_bank::chain::Block;
@@ -51,7 +52,7 @@ pub(super) fn payments(simulation: &Simulation, since: Time) -> Vec<(Transaction
         let Status::Done { verdict: Verdict::Committed { height }, .. } = state.status else {
             return None;
         };
-        let block = simulation.checkers().committed().block(height)?;
+        let block = BankChain::of(simulation).block(height)?;
         let payment = block.body().transactions.iter().find(|paid| paid.id == state.request.id)?;
         Some((*payment, block))
     });

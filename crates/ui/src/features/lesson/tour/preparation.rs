@@ -6,9 +6,9 @@
 use super::evidence::{Fork, forgeable, is_stopped, is_waiting, stranded_leader};
 use super::task::{Task, changed_settings};
 use crate::model::queries::actions::{is_cut, remedy};
-use crate::model::queries::awaited::settled_leader;
 use crate::model::queries::leader_id;
-use crate::model::queries::repair::is_repairing;
+use crate::model::standing::repair::is_repairing;
+use crate::model::standing::{self, Needs};
 use crate::text::prose::{count_in_words, names};
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::Disk;
@@ -56,7 +56,7 @@ pub(super) fn prepare(
         for _ in 0..2 {
             if forgeable(bank.world()).is_none() {
                 bank.pay(task)?;
-                bank.wait(|bank| settled_leader(bank.world(), None).is_some())?;
+                bank.wait(|bank| standing::leader(bank.world(), Needs::SETTLED).is_some())?;
             }
         }
     }
@@ -144,7 +144,7 @@ impl<D: Disk> Bank<'_, D> {
         self.wait(|bank| {
             let remedies = remedies(task, bank.world());
             if remedies.is_empty() {
-                return settled_leader(bank.world(), None).is_some();
+                return standing::leader(bank.world(), Needs::SETTLED).is_some();
             }
             for action in remedies {
                 if !taken.contains(&action) && bank.act(action.clone()) {

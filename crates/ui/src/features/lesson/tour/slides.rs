@@ -3,8 +3,8 @@
 use super::evidence::{count_down, stranded_leader};
 use super::task::Task;
 use crate::features::lesson::player::{LessonPlayer, Phase};
-use crate::model::queries::logs::Logs;
 use crate::model::queries::{Condition, leader, leader_id, running};
+use crate::model::standing::logs::Logs;
 use crate::model::tamper::{BlockStatus, Tampering, copy};
 use crate::text::prose::{all_servers, block, count_in_words};
 use raftbank_bank::base::ServerId;

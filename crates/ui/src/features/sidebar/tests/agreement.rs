@@ -1,13 +1,13 @@
 //! Tests that the sidebar, the inspector, the "Why?" answers, the diagram and the workspace views
 //! agree about the same moment.
 
-use super::super::{Claim, Headline};
 use crate::features::diagram::{BlockState, ClusterDiagram, Emphasis, Tone};
 use crate::features::inspector::Inspector;
 use crate::features::workspace::chain::chain;
 use crate::features::workspace::heights::BlocksPane;
 use crate::features::workspace::ledger::ledger;
 use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::standing::{Claim, Headline};
 use crate::testing::{act, fresh, history_of, run_ms};
 use crate::text::typeset::typeset;
 use raftbank_bank::base::Rules;

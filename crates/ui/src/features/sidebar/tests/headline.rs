@@ -1,6 +1,6 @@
 //! Tests of the wording of the headline and its reason.
 
-use super::super::Headline;
+use crate::model::standing::Headline;
 use crate::testing::{at, play};
 use expect_test::expect;
 
@@ -15,6 +15,10 @@ fn the_headline_describes_only_the_cluster() {
         "cluster leader=S2; partition S2 S3 | S1 S4 S5",
         "cluster leader=S2; partition S2 S3 | S1 S4 S5; run 2s; crash S2",
         "cluster leader=S2; cut S1 -> S2",
+        "cluster leader=S2; cut S1 -> S2; cut S2 -> S1",
+        "cluster leader=S2; cut S1 -> S2; cut S3 -> S2; cut S4 -> S2",
+        "cluster leader=S2; network delay=10ms-30ms corruption=50%",
+        "cluster leader=S1; members S1-S2; run 2s; crash S2",
         "cluster leader=S2; pause S2",
         "cluster leader=S1; partition S1 S3 | S2 | S4 | S5",
         "cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s",
@@ -27,12 +31,12 @@ fn the_headline_describes_only_the_cluster() {
         let bank = play(case);
         let world = bank.shown().world();
         let headline = Headline::of(world);
-        assert_eq!(headline.reason(world).matches(". ").count(), 1, "two sentences: {case}");
+        assert_eq!(headline.reason(bank.shown()).matches(". ").count(), 1, "two sentences: {case}");
         format!(
             "{case}\n  {}\n  {}\n  {}\n",
             headline.now(),
             headline.at(at(323)),
-            headline.reason(world)
+            headline.reason(bank.shown())
         )
     });
     expect![[r#"
@@ -65,9 +69,25 @@ fn the_headline_describes_only_the_cluster() {
           At 0.323 s, S1 was the leader. S3 was cut off, and S2 had crashed.
           S3 can’t reach a majority, so it can’t commit anything. S1, S4 and S5 are a majority.
         cluster leader=S2; cut S1 -> S2
+          S2 is the leader. The leader cannot hear S1.
+          At 0.323 s, S2 was the leader. The leader could not hear S1.
+          Committing a block takes a majority, not every server. S2, S3, S4 and S5 are a majority.
+        cluster leader=S2; cut S1 -> S2; cut S2 -> S1
           S2 is the leader. S1 cannot reach the leader.
           At 0.323 s, S2 was the leader. S1 could not reach the leader.
           Committing a block takes a majority, not every server. S2, S3, S4 and S5 are a majority.
+        cluster leader=S2; cut S1 -> S2; cut S3 -> S2; cut S4 -> S2
+          S2 is still the leader, but hears only S5. All five servers are up.
+          At 0.323 s, S2 was still the leader, but heard only S5. All five servers were up.
+          S1, S3 and S4 hear S2, but their answers are lost. A leader commits a block only once a majority has answered.
+        cluster leader=S2; network delay=10ms-30ms corruption=50%
+          S2 is the leader. 50% of messages are damaged, and discarded.
+          At 0.323 s, S2 was the leader. 50% of messages were damaged, and discarded.
+          S2 won the election for term 1. Each of its heartbeats resets a follower’s election timeout.
+        cluster leader=S1; members S1-S2; run 2s; crash S2
+          S1 is still the leader. One of two members has crashed.
+          At 0.323 s, S1 was still the leader. One of two members had crashed.
+          Electing a leader or committing a block takes a majority of the voters. No server can get that, so the bank waits instead of risking two chains.
         cluster leader=S2; pause S2
           The majority has no leader yet. S2 is paused.
           At 0.323 s, the majority had no leader yet. S2 was paused.
@@ -75,11 +95,11 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5
           S1 is still the leader. No server can get a majority.
           At 0.323 s, S1 was still the leader. No server could get a majority.
-          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the voters. No server can get that, so the bank waits instead of risking two chains.
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s
           There is no leader. No server can get a majority.
           At 0.323 s, there was no leader. No server could get a majority.
-          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the voters. No server can get that, so the bank waits instead of risking two chains.
         cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5
           S1 is the leader. Four servers are unavailable.
           At 0.323 s, S1 was the leader. Four servers were unavailable.
@@ -87,14 +107,14 @@ fn the_headline_describes_only_the_cluster() {
         cluster servers=2 leader=S1; crash S1; crash S2
           The bank has stopped. Both servers are down.
           At 0.323 s, the bank had stopped. Both servers were down.
-          The disks keep their blocks, but only a running server can answer. The bank opens again once it has elected a leader.
+          Only a running server can answer. The committed block 1 is still on two disks.
         cluster leader=S1; crash S1; crash S3; crash S4
           There is no leader. Three of five servers have crashed.
           At 0.323 s, there was no leader. Three of five servers had crashed.
-          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the voters. No server can get that, so the bank waits instead of risking two chains.
         cluster leader=S2; crash S1; crash S3; pause S4
           S2 is still the leader. Three of five servers are unavailable.
           At 0.323 s, S2 was still the leader. Three of five servers were unavailable.
-          Electing a leader or committing a block takes a majority of the members. No server can get that, so the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes a majority of the voters. No server can get that, so the bank waits instead of risking two chains.
     "#]].assert_eq(&lines.concat().replace('\u{a0}', " "));
 }

@@ -39,13 +39,13 @@ fn a_violation_names_those_affected_and_links_to_its_cause() {
     ];
     let output: String = rules.into_iter().map(narrated).collect();
     expect![[r#"
-        Bob’s 4 are gone. S3 became leader without block 2 and wrote another in its place.
+        Bob lost 4. S3 became leader without block 2 and wrote another in its place.
         - Go to the vote that did it: S2 voted for S3 at 0.885 s
           15 of 19 invariants still hold.
         S3 voted twice in term 1: for S1 and for S2.
         - Go to the moment: an invariant was violated at 0.33 s
           17 of 19 invariants still hold.
-        Alice paid Bob 4 once, but the bank moved the money twice.
+        Alice was charged twice: the payment was 4, but 8 left the account.
         - Go to the moment: an invariant was violated at 1.087 s
           18 of 19 invariants still hold.
         S1 told Bob a balance from an outdated chain.
@@ -54,7 +54,7 @@ fn a_violation_names_those_affected_and_links_to_its_cause() {
         A server has accepted an invalid block.
         - Go to the moment: an invariant was violated at 0.486 s
           15 of 19 invariants still hold.
-        Bob’s 4 are gone. S5 became leader without block 2.
+        S5 became leader without the committed block 2.
         - Go to the moment: an invariant was violated at 6.003 s
           18 of 19 invariants still hold.
         S2 and S1 have both led term 2.

@@ -10,8 +10,8 @@
 
 use super::SLICE_MS;
 use super::situation::Situation;
-use crate::features::sidebar::Headline;
 use crate::model::queries::labels::Topic;
+use crate::model::standing::Headline;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::{Flight, World};
 use raftbank_sim::trace::MessageId;

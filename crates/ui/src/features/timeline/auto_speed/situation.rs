@@ -4,8 +4,8 @@
 //! message's delay divided by a real time is the speed at which it takes that long.
 
 use super::Speeds;
-use crate::features::sidebar::Headline;
 use crate::model::queries::running;
+use crate::model::standing::{self, Headline, Needs};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::client::{RequestState, Status};
@@ -44,7 +44,7 @@ pub(super) struct Situation<'a> {
 impl<'a> Situation<'a> {
     pub(crate) fn of(world: &'a World) -> Self {
         let view = world.view();
-        let leader = world.leaders().find(|leader| view.can_commit(leader.id()));
+        let leader = standing::leader_in(world, &view, Needs::CanCommit);
         let electable = if leader.is_some() { Vec::new() } else { view.connected_voters() };
         let headline = Headline::in_view(world, &view);
         let speeds = Speeds::of(world);
@@ -90,7 +90,8 @@ impl<'a> Situation<'a> {
         (has_payments && leader.raft().commit() < index).then(|| (index.0, is_replicated()))
     }
 
-    /// Whether a request waits while a new leader replicates its first, empty block.
+    /// Whether a request waits while no block with payments is being replicated, as when a new leader
+    /// replicates its first, empty block.
     pub(crate) fn is_opening_for_request(&self) -> bool {
         self.has_request && self.replication().is_none()
     }

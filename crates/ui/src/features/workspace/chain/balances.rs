@@ -1,8 +1,7 @@
 //! The Chain view's table of account balances after a given block.
 
-use crate::model::queries::logs::Logs;
-use crate::model::queries::main_chain::MainChain;
-use crate::model::queries::most_advanced;
+use crate::model::standing::logs::Logs;
+use crate::model::standing::main_chain::MainChain;
 use crate::model::tamper::{Tampering, execute};
 use raftbank_bank::bank::Outcome;
 use raftbank_bank::base::{AccountId, Index, Map};
@@ -57,7 +56,7 @@ fn row(name: String, balances: &Map<AccountId, u64>, agreed: &Map<AccountId, u64
 
 /// Starts from a server's applied state, and reverts or applies blocks until it reaches `index`.
 fn agreed_after(main: &MainChain, index: Index) -> Option<Map<AccountId, u64>> {
-    let server = main.leader().or_else(|| most_advanced(main.logs.world))?;
+    let server = main.server()?;
     let applied = server.applied();
     let mut balances = server.committed_ledger().balances().clone();
     for later in (index.0 + 1..=applied.0).rev() {

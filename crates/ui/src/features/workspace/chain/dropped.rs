@@ -6,8 +6,8 @@
 
 use super::{ChainBlock, Selected};
 use crate::features::chain_strip::card::{BlockCard, CardState};
-use crate::model::queries::logs::{Held, Logs};
-use crate::model::queries::main_chain::MainChain;
+use crate::model::standing::logs::{Held, Logs};
+use crate::model::standing::main_chain::MainChain;
 use raftbank_bank::base::{Index, ServerId, Set, Term};
 use raftbank_bank::chain::Block;
 use raftbank_sim::sim::history::{Branches, Loss};

@@ -4,8 +4,8 @@ pub use crate::model::workspace::Search;
 
 use super::{ChainBlock, dropped, index_range};
 use crate::features::chain_strip::card::{BlockCard, CardState};
-use crate::model::queries::logs::Logs;
-use crate::model::queries::main_chain::MainChain;
+use crate::model::standing::logs::Logs;
+use crate::model::standing::main_chain::MainChain;
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::Index;
 use raftbank_bank::chain::Block;

@@ -4,8 +4,8 @@
 use super::Painter;
 use super::layout::Layout;
 use crate::features::diagram::text_width::tight_width;
-use crate::model::queries::logs::Logs;
 use crate::model::queries::membership::member_lines;
+use crate::model::standing::logs::Logs;
 use crate::model::workspace::heights::{BlocksPane, IndexRange};
 use raftbank_bank::base::{Index, Membership, ServerId};
 use raftbank_view::{ClusterView, ServerView, Share, Tally};

@@ -17,9 +17,9 @@ pub use activity::role;
 pub use payments::draw_payments;
 
 use super::heights::{BlocksPane, IndexRange, block_id};
-use crate::model::queries::logs::Logs;
 use crate::model::queries::term_tint;
 use crate::model::selection::{Emphasis, Selection};
+use crate::model::standing::logs::Logs;
 use crate::text::markup::escaped;
 use crate::widgets::entry::{index_text, term_text};
 use activity::activity;

@@ -1,7 +1,7 @@
 //! The marks inside a Ledger block that show whether its payments are paid, pending or refused.
 
-use crate::model::queries::logs::Logs;
 use crate::model::queries::refusals;
+use crate::model::standing::logs::Logs;
 use crate::model::workspace::requests::refused;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_text::count;

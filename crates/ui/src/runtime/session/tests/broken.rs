@@ -109,7 +109,7 @@ fn a_bank_that_0_5_left_forked_shows_the_majoritys_balances_and_the_loss() {
         for paid in 0..2 {
             assert_eq!(bobs_card(&session), balance + paid, "{name}");
             assert_eq!(session.run.entry.balances[1].1, balance + paid, "{name}");
-            assert!(alarm(&session).unwrap().headline.starts_with("Bob’s 10 are gone."), "{name}");
+            assert!(alarm(&session).unwrap().headline.starts_with("Bob lost 10."), "{name}");
             assert!(fork_note(&session).contains("lost"), "{name}: {}", fork_note(&session));
             assert_eq!(
                 blame(&session),
@@ -146,7 +146,7 @@ fn a_broken_bank_that_a_release_downloaded_names_its_liar() {
         let (site, session) = import_released(&format!("{release}/broken.bank.json"));
         assert_eq!(session.run.entry.name.as_str(), "Lied to");
         assert_eq!(bobs_card(&session), balance);
-        assert!(alarm(&session).unwrap().headline.starts_with("Bob’s 10 are gone."));
+        assert!(alarm(&session).unwrap().headline.starts_with("Bob lost 10."));
         assert!(blame(&session).starts_with("S1 was told to lie"), "{}", blame(&session));
         check_way_out(&site, session);
     }

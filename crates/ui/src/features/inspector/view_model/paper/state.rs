@@ -1,7 +1,7 @@
 //! Lists a server's state under the names of Figure 2 of the Raft paper.
 
 use crate::features::inspector::paper::{Field, Fields, InPaper};
-use crate::model::queries::logs::Log;
+use crate::model::standing::logs::Log;
 use crate::widgets::entry::EntryState;
 use raftbank_bank::base::{Index, MAX_SERVERS, ServerId, Term};
 use raftbank_bank::disk::layout::ServerKey;

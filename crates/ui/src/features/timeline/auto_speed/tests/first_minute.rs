@@ -1,7 +1,7 @@
 //! The real seconds of the README's four steps, over many seeds and set-ups.
 
 use super::*;
-use crate::features::sidebar::Headline;
+use crate::model::standing::Headline;
 use raftbank_bank::server::{Mining, PacketKind};
 use raftbank_sim::trace::MessageId;
 use test_effort::effort;

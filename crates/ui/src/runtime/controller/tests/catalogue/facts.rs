@@ -66,6 +66,10 @@ pub(super) fn circumstances(tab: &Tab) -> BTreeSet<&'static str> {
     let requests = world.clients().flat_map(|client| client.requests());
     let all = [
         ("a cut link", world.channel().cuts().next().is_some()),
+        (
+            "a one-way cut",
+            world.channel().cuts().any(|(from, to)| !world.channel().is_cut(to, from)),
+        ),
         ("a partition", world.channel().groups().is_some()),
         ("loss", world.channel().settings().loss > 0),
         ("a pause", any(Node::is_paused)),

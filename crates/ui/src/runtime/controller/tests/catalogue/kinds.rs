@@ -8,6 +8,7 @@ use std::path::Path;
 /// The modules below `features` that word the headline, the tracker, the cards, the captions, the
 /// servers' balances, the attacks, the alarms and the offers.
 const MODULES: &[&str] = &[
+    "../model/queries/loss_text.rs",
     "attacks/attack.rs",
     "attacks/definition.rs",
     "attacks/lost_reply.rs",

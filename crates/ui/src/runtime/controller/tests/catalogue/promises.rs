@@ -9,7 +9,7 @@ use crate::features::narrator::Narration;
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::actions::remedy;
 use crate::model::queries::members;
-use crate::model::queries::repair::REPAIR;
+use crate::model::standing::repair::REPAIR;
 use crate::model::tamper::TamperCommand;
 use crate::runtime::controller::Sidebar;
 use crate::runtime::session::ArchiveError;
@@ -86,7 +86,10 @@ fn keeps_its_word(tab: &mut Tab, label: &str) -> bool {
             }
             pays(tab) && tab.world().nodes().all(|(_, node)| node.server().is_some())
         }
-        "Stop losing messages" => tab.world().channel().settings().loss == 0 && pays(tab),
+        "Stop losing messages" | "Stop damaging messages" => {
+            let network = tab.world().channel().settings();
+            (network.loss, network.corruption) == (0, 0) && pays(tab)
+        }
         "Watch" => page.playback.playing,
         "Stop the load" => !tab.world().load().is_on(),
         "Stop the random faults" => tab.world().chaos() == Chaos::Off,

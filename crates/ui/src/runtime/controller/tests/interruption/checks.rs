@@ -6,7 +6,7 @@ use crate::features::invariants;
 use crate::features::run_kind::RunKind;
 use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};
 use crate::model::hand_in::HandInCommand;
-use crate::model::queries::losses;
+use crate::model::standing::Loss;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::runtime::controller::Sidebar;
@@ -83,7 +83,7 @@ type Claim = (&'static str, fn(&Tab) -> bool);
 const CLAIMS: [Claim; 6] = [
     ("rule off", |tab| !tab.world().config().rules.all_on()),
     ("forgets which requests", |tab| !tab.world().config().rules.is_on(Rule::ExactlyOnce)),
-    ("has_lost: false", |tab| losses::losses(tab.world()).is_empty()),
+    ("has_lost: false", |tab| Loss::all(tab.controller.simulation()).is_empty()),
     ("An unsaved", |tab| !tab.controller.session.status().is_saved()),
     ("back at your own bank", |tab| tab.controller.session.run.kind.is_own()),
     // This visitor opens nobody else's run, except for a lesson's.

@@ -1,10 +1,11 @@
 //! The facts behind the headline: who leads, and which servers are missing.
 //!
 //! A claim is plain data that a test can check against the world, and the sentences
-//! ([`wording`](super::wording)) are derived from it alone. Claims leave out everything that lasts
+//! (`features::sidebar::wording`) are derived from it alone. Claims leave out everything that lasts
 //! only a moment, such as candidates and messages, so the headline changes seldom.
 
-use crate::model::queries::divergence::is_on_other_chain;
+use super::chain::is_on_other_chain;
+use super::{Contacts, Needs, leader_in};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Down, World};
 use raftbank_view::{ClusterView, LinkFault, Status};
@@ -23,13 +24,21 @@ pub(crate) struct Headline {
     pub members: usize,
     /// Whether there are servers that are no members.
     pub has_outsiders: bool,
-    /// The percentage of messages that the network loses, if that is enough to hold the bank up.
-    pub loss_percent: Option<u32>,
+    /// The messages that do not arrive, if they are enough to hold the bank up.
+    pub spoiled: Option<Spoiled>,
+}
+
+/// The share of all messages that the network drops, or damages so that they are discarded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Spoiled {
+    pub percent: u32,
+    pub are_lost: bool,
+    pub are_damaged: bool,
 }
 
 /// A statement about the cluster's leadership.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Claim {
+pub(crate) enum Claim {
     /// This leader can commit blocks.
     Leads(ServerId),
     /// Every member is in reach, and none leads, as when they have just started.
@@ -38,6 +47,12 @@ pub enum Claim {
     NoLeader,
     /// A majority can elect a leader and has none. A server outside it may still think that it leads.
     MajorityWithoutLeader,
+    /// A majority hears this leader, and so elects no other. But too few of its answers arrive.
+    Unanswered {
+        leader: ServerId,
+        /// The other voters that it hears.
+        hears: Vec<ServerId>,
+    },
     /// No server reaches enough voters. This one still thinks that it leads.
     NoMajority {
         leader: Option<ServerId>,
@@ -52,8 +67,10 @@ pub enum Claim {
 pub(crate) enum Absence {
     /// No path of links joins it to the leader, or to the servers that can elect one.
     CutOff,
-    /// Its link to the leader is cut, but it is not cut off.
+    /// Its link to the leader is cut in both directions, but it is not cut off.
     CannotReach,
+    /// Only the link from it to the leader is cut.
+    Unheard,
     /// Only the link from the leader to it is cut.
     CannotHear,
     /// Its committed chain differs from the leader's, so it takes no more blocks.
@@ -66,9 +83,10 @@ pub(crate) enum Absence {
 }
 
 impl Absence {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::CutOff,
         Self::CannotReach,
+        Self::Unheard,
         Self::CannotHear,
         Self::OtherChain,
         Self::Paused,
@@ -88,10 +106,7 @@ impl Headline {
     pub(crate) fn in_view(world: &World, view: &ClusterView) -> Self {
         let members: Vec<ServerId> = view.members().into_iter().flat_map(|all| all.all()).collect();
 
-        // Several servers may think that they lead. Of those that can commit, the latest term
-        // counts.
-        let able = world.leaders().map(|leader| leader.id()).filter(|id| view.can_commit(*id));
-        let able = able.max_by_key(|id| view.server(*id).and_then(|server| server.term));
+        let able = leader_in(world, view, Needs::CanCommit).map(|leader| leader.id());
         // The anchor is a server on the side that can go on: the leader, or else one that can be
         // elected. Servers outside its group count as cut off. Without an anchor, none does.
         let anchor = able.or_else(|| view.connected_voters().first().copied());
@@ -124,7 +139,7 @@ impl Headline {
             absent,
             members: members.len(),
             has_outsiders: view.servers.len() > members.len(),
-            loss_percent: loss_percent(world),
+            spoiled: spoiled(world),
         }
     }
 
@@ -138,7 +153,9 @@ impl Headline {
         let first_absent = self.absent.first().map(|(_, servers)| servers[0]);
         match self.leadership {
             Claim::Leads(leader) => Question::Server(first_absent.unwrap_or(leader)),
-            Claim::NoMajority { leader: Some(leader) } => Question::Server(leader),
+            Claim::NoMajority { leader: Some(leader) } | Claim::Unanswered { leader, .. } => {
+                Question::Server(leader)
+            }
             _ => Question::NoLeader,
         }
     }
@@ -150,22 +167,24 @@ fn obstacle_to_following(
     id: ServerId,
     leader: ServerId,
 ) -> Option<Absence> {
-    if view.link_fault(id, leader) == Some(LinkFault::Cut) {
-        Some(Absence::CannotReach)
-    } else if view.is_cut(leader, id) {
-        Some(Absence::CannotHear)
-    } else {
-        is_on_other_chain(world.server(id)?, world.server(leader)?).then_some(Absence::OtherChain)
+    let is_cut = |from, to| view.link_fault(from, to) == Some(LinkFault::Cut);
+    match (is_cut(leader, id), is_cut(id, leader)) {
+        (true, true) => Some(Absence::CannotReach),
+        (false, true) => Some(Absence::Unheard),
+        (true, false) => Some(Absence::CannotHear),
+        (false, false) => is_on_other_chain(world.server(id)?, world.server(leader)?)
+            .then_some(Absence::OtherChain),
     }
 }
 
 /// Adds up the messages that are dropped, and those that arrive corrupted and are discarded.
-fn loss_percent(world: &World) -> Option<u32> {
+fn spoiled(world: &World) -> Option<Spoiled> {
     let settings = world.channel().settings();
     let spared = |per_million: u32| 1.0 - f64::from(per_million) / 1e6;
     let percent =
         (100.0 * (1.0 - spared(settings.loss) * spared(settings.corruption))).round() as u32;
-    (percent >= LOSS_PERCENT_MIN).then_some(percent)
+    let (are_lost, are_damaged) = (settings.loss > 0, settings.corruption > 0);
+    (percent >= LOSS_PERCENT_MIN).then_some(Spoiled { percent, are_lost, are_damaged })
 }
 
 /// Chooses the claim for a cluster in which no leader can commit.
@@ -179,6 +198,9 @@ fn without_able_leader(
         && let Some(servers) = too_damaged(view)
     {
         return Claim::TooDamaged(servers);
+    }
+    if let Some(claim) = leader.and_then(|leader| unanswered(view, leader)) {
+        return claim;
     }
     // `MajorityWithoutLeader` holds both before and after a leader that is cut off steps down, so
     // the headline does not change at that moment.
@@ -194,6 +216,15 @@ fn without_able_leader(
     } else {
         Claim::NoLeader
     }
+}
+
+/// Returns the claim about a leader that a majority follows, but whose answers do not reach it.
+fn unanswered(view: &ClusterView, leader: ServerId) -> Option<Claim> {
+    let term = |id| view.server(id).and_then(|server| server.term);
+    let Contacts { mut listeners, heard } = Contacts::of(view, leader)?;
+    listeners.counted.retain(|id| term(*id) <= term(leader));
+    (view.is_running(leader) && listeners.is_quorum())
+        .then(|| Claim::Unanswered { leader, hears: heard.others(leader) })
 }
 
 /// Returns the servers whose lost blocks prevent an election, if they do.

@@ -1,4 +1,4 @@
-//! Decides which servers the page offers to repair, that is, to restore from the other servers'
+//! Decides which servers are damaged, and which of them the page offers to repair, that is, to restore from the other servers'
 //! copies. A server needs that if its disk is unreadable, or its chain was replaced by a different
 //! one.
 

@@ -6,8 +6,8 @@
 //! up-to-date one (Raft paper §5.4.1), which is normally the leader's. Blocks that other servers
 //! hold instead are forks.
 
-use crate::model::queries::is_paid_in;
-use crate::model::queries::logs::{Log, Logs};
+use super::logs::{Log, Logs};
+use super::{BankChain, is_paid_in};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Index, ServerId, Term};
 use raftbank_bank::chain::Block;
@@ -27,21 +27,10 @@ pub(crate) struct MainChain<'a> {
 }
 
 impl<'a> MainChain<'a> {
-    /// Picks the log as an election would. A leader counts with its own term, because it is about
-    /// to append a block of that term; a leader of an old term does not count as the best.
-    ///
     /// Only logs from [`Logs::with_commits`] know the commits that all servers have forgotten.
     pub(crate) fn of(logs: &'a Logs<'a>) -> Self {
-        let rank = |log: &&Log| {
-            let leader = leader_of(log);
-            let last_term = || logs.at(log, log.last).block().map_or(Term(0), |block| block.term());
-            let term = leader.map_or_else(last_term, |leader| leader.raft().term());
-            // In a tie, prefer a running server whose chain was not replaced on its disk by a
-            // different one.
-            let is_sound = log.server().is_some_and(|server| !server.has_foreign_chain());
-            (term, leader.is_some(), log.last, is_sound)
-        };
-        Self { logs, best_log: logs.all.iter().max_by_key(rank), predicts_election: true }
+        let best_log = logs.all.iter().max_by_key(|log| rank(logs, log));
+        Self { logs, best_log, predicts_election: true }
     }
 
     /// Like [`Self::of`], but ends with the last committed block unless the chain is a leader's.
@@ -53,6 +42,12 @@ impl<'a> MainChain<'a> {
     /// Returns the leader whose chain this is, if it is a leader's.
     pub(crate) fn leader(&self) -> Option<&'a Server> {
         leader_of(self.best_log?)
+    }
+
+    /// Returns the running server whose log is closest to this chain.
+    pub(crate) fn server(&self) -> Option<&'a Server> {
+        let running = self.logs.all.iter().filter(|log| log.server().is_some());
+        running.max_by_key(|log| rank(self.logs, log))?.server()
     }
 
     /// Returns the index of the last mined block.
@@ -96,8 +91,7 @@ impl<'a> MainChain<'a> {
 
     /// Returns the index of the last committed block.
     pub(crate) fn committed_height(&self) -> Index {
-        let observed = self.logs.observed.map_or(Index::ZERO, |committed| committed.height());
-        self.logs.diverged.map_or(observed, Server::applied)
+        self.logs.chain.map_or(Index::ZERO, BankChain::height)
     }
 
     /// Finds a server that stores a block, preferring `wanted`, and then the one whose chain it is.
@@ -106,6 +100,17 @@ impl<'a> MainChain<'a> {
         let mut logs = wanted.into_iter().chain(self.best_log).chain(&self.logs.all);
         logs.find(|log| holds(self.logs, log, block)).map(|log| log.id)
     }
+}
+
+/// Ranks a log as an election would. A leader counts with its own term, because it is about to
+/// append a block of that term; a leader of an old term does not count as the best.
+fn rank(logs: &Logs, log: &Log) -> impl Ord + use<> {
+    let leader = leader_of(log);
+    let last_term = || logs.at(log, log.last).block().map_or(Term(0), |block| block.term());
+    let term = leader.map_or_else(last_term, |leader| leader.raft().term());
+    // In a tie, prefer a running server whose chain was not replaced on its disk by a different one.
+    let is_sound = log.server().is_some_and(|server| !server.has_foreign_chain());
+    (term, leader.is_some(), log.last, is_sound)
 }
 
 /// Returns the log's server, if it believes that it leads.

@@ -1,7 +1,6 @@
-//! The work that a cluster has left, and whether it has settled.
+//! The work that a cluster has left.
 
-use crate::model::queries::leader;
-use crate::model::queries::repair::is_repairing;
+use super::repair::is_repairing;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::ServerId;
 use raftbank_bank::client::Status;
@@ -28,7 +27,8 @@ impl Awaited {
         Self::ignoring(world, None)
     }
 
-    fn ignoring(world: &World, except: Option<ServerId>) -> Option<Self> {
+    /// Like [`Self::of`], but does not wait for the server `except`.
+    pub(super) fn ignoring(world: &World, except: Option<ServerId>) -> Option<Self> {
         let requests = world.clients().flat_map(|client| client.requests());
         let pending = requests.filter(|state| state.status == Status::Pending);
         let request = pending.map(|state| match state.request.operation {
@@ -67,21 +67,9 @@ impl Awaited {
     }
 }
 
-/// Returns the leader of a settled bank: nothing is [`Awaited`], and every member in reach but
-/// `except` has the leader's chain, which ends in a block of the present term.
-pub(crate) fn settled_leader(world: &World, except: Option<ServerId>) -> Option<&Server> {
-    let view = world.view();
-    let leader = leader(world).filter(|leader| view.can_commit(leader.id()))?;
-    let tip = leader.tip();
-    let agrees = |server: &Server| server.tip() == tip && server.raft().term() == tip.term();
-    let is_settled = Awaited::ignoring(world, except).is_none()
-        && members_in_reach(world, &view, leader, except).all(agrees);
-    is_settled.then_some(leader)
-}
-
 /// Iterates over the members that a leader can wait for, including itself. One that is down or cut
 /// off catches up only after its fault.
-fn members_in_reach<'a>(
+pub(super) fn members_in_reach<'a>(
     world: &'a World,
     view: &ClusterView,
     leader: &Server,

@@ -3,12 +3,11 @@
 
 pub use raftbank_sim::sim::view::{Held, Log};
 
-use crate::model::queries::{divergence, leader};
+use super::{BankChain, Needs, leader};
 use raftbank_bank::base::{AccountId, Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Server;
 use raftbank_raft::Progress;
-use raftbank_sim::check::Committed;
 use raftbank_sim::sim::{Simulation, World};
 
 /// All servers' logs at one moment.
@@ -17,26 +16,20 @@ pub struct Logs<'a> {
     /// The leader, whose log the others are compared with.
     pub reference: Option<&'a Server>,
     pub world: &'a World,
-    /// The commits that the checkers saw, if the caller has them.
-    pub(super) observed: Option<&'a Committed>,
-    /// A server that has the bank's committed chain, if that is no longer the observed one.
-    pub(super) diverged: Option<&'a Server>,
+    /// The bank's committed chain, if the caller has it.
+    pub(super) chain: Option<BankChain<'a>>,
 }
 
 impl<'a> Logs<'a> {
     pub fn of(world: &'a World) -> Self {
         let all = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
-        Self { all, reference: leader(world), world, observed: None, diverged: None }
+        Self { all, reference: leader(world, Needs::Role), world, chain: None }
     }
 
     /// Like [`Self::of`], but also knows the commits that the checker saw and all servers have
     /// forgotten.
     pub(crate) fn with_commits(simulation: &'a Simulation) -> Self {
-        Self {
-            observed: Some(simulation.checkers().committed()),
-            diverged: divergence::diverged(simulation),
-            ..Self::of(simulation.world())
-        }
+        Self { chain: Some(BankChain::of(simulation)), ..Self::of(simulation.world()) }
     }
 
     pub fn get(&self, id: ServerId) -> Option<&Log<'a>> {
@@ -68,24 +61,21 @@ impl<'a> Logs<'a> {
 
     /// Returns a block of the bank's committed chain, if it is known.
     pub(super) fn committed_block(&self, index: Index) -> Option<&'a Block> {
-        match self.diverged {
-            Some(server) => server.block_at(index).filter(|_| index <= server.applied()),
-            None => self.observed?.block(index),
-        }
+        self.chain?.block(index)
     }
 
     /// Whether the checkers or a running server take a block for committed, on whichever chain.
     pub(crate) fn was_committed(&self, block: &Block) -> bool {
         let index = block.height();
         let mut servers = self.all.iter().filter_map(Log::server);
-        self.observed.is_some_and(|observed| observed.block(index) == Some(block))
+        self.chain.is_some_and(|chain| chain.observed().block(index) == Some(block))
             || servers
                 .any(|server| index <= server.applied() && server.block_at(index) == Some(block))
     }
 
     /// Returns an account's committed balance after a block, if the checker has seen it.
     pub(crate) fn balance_at(&self, account: AccountId, index: Index) -> Option<u64> {
-        self.observed?.balance_at(account, index)
+        self.chain?.observed().balance_at(account, index)
     }
 
     /// Returns the highest index in any log.

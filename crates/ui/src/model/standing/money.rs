@@ -1,0 +1,225 @@
+//! Finds the payments that the bank has not carried out as it should have.
+//!
+//! A payment is lost if the [`BankChain`] moves another sum for it than is due, or if no server
+//! holds it any more, in memory or on disk. A server that lags, a deposed leader and a single
+//! tampered copy therefore lose nothing, and neither does a bank that has merely stopped.
+//!
+//! # Caveats
+//!
+//! A client remembers only its latest requests, and a snapshot does not list its payments. Older
+//! payments are assumed to be intact, so the result never overstates a loss. The checkers forget
+//! nothing, but give no sum: see [`violation_about_money`].
+
+use super::chain::{differ, paid};
+use super::logs::{Log, Logs};
+use super::{BankChain, Needs, leader, running};
+use raftbank_bank::bank::{Operation, RequestId, Verdict};
+use raftbank_bank::base::{AccountId, Index};
+use raftbank_bank::chain::Block;
+use raftbank_bank::client::{RequestState, Status};
+use raftbank_sim::check::{Property, Violation};
+use raftbank_sim::sim::Simulation;
+use std::cell::OnceCell;
+
+/// The number of blocks at the end of each committed chain that are compared with the bank's.
+const DEPTH_MAX: u64 = 64;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Loss {
+    pub payment: Payment,
+    pub kind: LossKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LossKind {
+    /// The bank's chain moves this sum for the payment.
+    Moved(u64),
+    /// No server holds the payment, which was in the block at this index.
+    NoCopy(Index),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Payment {
+    pub id: RequestId,
+    pub to: AccountId,
+    pub amount: u64,
+    pub promise: Promise,
+}
+
+/// The evidence of what should have become of a payment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Promise {
+    /// Its client was told that it is paid in the block at this index.
+    Paid(Index),
+    /// A server has committed it at this index. Unlike a reply, this evidence survives a reload.
+    Committed(Index),
+    /// Its client was told that it is refused.
+    Refused,
+    /// Its client does not know the outcome. It may be paid, but only once.
+    AtMostOnce,
+}
+
+impl Loss {
+    /// Lists the bank's losses, those of earlier blocks first.
+    pub(crate) fn all(simulation: &Simulation) -> Vec<Self> {
+        let audit = Audit::of(simulation);
+        let requests = simulation.world().clients().flat_map(|client| client.requests());
+        let mut payments: Vec<Payment> = requests.filter_map(Payment::of).collect();
+
+        // A client that still waits will ask again, so what it remembers goes before any block.
+        for payment in audit.payments_on_other_chains() {
+            if payments.iter().all(|known| known.id != payment.id) {
+                payments.push(payment);
+            }
+        }
+        payments.sort_by_key(Payment::index);
+        payments.into_iter().filter_map(|payment| audit.loss(payment)).collect()
+    }
+
+    /// Returns the loss of one request that its client remembers.
+    pub(crate) fn of(simulation: &Simulation, state: &RequestState) -> Option<Self> {
+        Audit::of(simulation).loss(Payment::of(state)?)
+    }
+
+    pub(crate) fn amount(&self) -> u64 {
+        match self.kind {
+            LossKind::Moved(moved) => moved.abs_diff(self.payment.due()),
+            LossKind::NoCopy(_) => self.payment.amount,
+        }
+    }
+
+    /// Whether too much has left the payer's account. Otherwise the payee is short.
+    pub(crate) fn is_overcharge(&self) -> bool {
+        matches!(self.kind, LossKind::Moved(moved) if moved > self.payment.due())
+    }
+}
+
+/// Returns the checkers' first report that a payment was repeated, or has left the chain.
+pub(crate) fn violation_about_money(simulation: &Simulation) -> Option<&Violation> {
+    let is_about_money = |found: &&Violation| {
+        matches!(found.property, Property::ExactlyOnce | Property::AcknowledgedStays)
+    };
+    simulation.checkers().violations().filter(is_about_money).min_by_key(|found| found.event)
+}
+
+/// The evidence that payments are compared with.
+struct Audit<'a> {
+    simulation: &'a Simulation,
+    chain: BankChain<'a>,
+    /// While no invariant is violated, the chain moves what is due, and need not be searched.
+    is_broken: bool,
+    logs: OnceCell<Logs<'a>>,
+}
+
+impl<'a> Audit<'a> {
+    fn of(simulation: &'a Simulation) -> Self {
+        let (chain, is_broken) = (BankChain::of(simulation), !simulation.checkers().is_clean());
+        Self { simulation, chain, is_broken, logs: OnceCell::new() }
+    }
+
+    fn loss(&self, payment: Payment) -> Option<Loss> {
+        let loss = |kind| Some(Loss { payment, kind });
+        let moved = self.is_broken.then(|| {
+            self.chain.blocks().map(|block| payment.moved_in(block)).fold(0, u64::saturating_add)
+        });
+        if let Some(moved) = moved.filter(|moved| *moved > payment.due()) {
+            return loss(LossKind::Moved(moved));
+        }
+
+        // The bank's chain decides where it can. Otherwise one copy on any server is enough.
+        let index = payment.index()?;
+        match moved.filter(|_| self.has_decided(payment, index)) {
+            Some(moved) if moved == payment.due() => None,
+            Some(moved) => loss(LossKind::Moved(moved)),
+            None if self.has_copy(payment, index) => None,
+            None => loss(LossKind::NoCopy(index)),
+        }
+    }
+
+    /// Whether the bank's chain would show a payment by now that was committed at this index.
+    fn has_decided(&self, payment: Payment, index: Index) -> bool {
+        let is_complete = || leader(self.simulation.world(), Needs::Established).is_some();
+        let is_stranded =
+            || self.payments_on_other_chains().iter().any(|other| other.id == payment.id);
+        index > self.chain.base()
+            && self.chain.is_backed()
+            && (index <= self.chain.height() || is_complete() || is_stranded())
+    }
+
+    /// Whether a log holds a payment unchanged, or a snapshot that covers it.
+    fn has_copy(&self, payment: Payment, index: Index) -> bool {
+        let world = self.simulation.world();
+        let has_it = |block: &Block| payment.moved_in(block) >= payment.amount;
+        let is_in_memory = running(world)
+            .any(|server| index <= server.base() || server.block_at(index).is_some_and(has_it));
+
+        // Disks come last, because their blocks have to be parsed.
+        is_in_memory || {
+            let logs = self.logs.get_or_init(|| Logs::of(world));
+            let block = |log: &Log| logs.at(log, index).block();
+            logs.all.iter().any(|log| index <= log.base || block(log).as_ref().is_some_and(has_it))
+        }
+    }
+
+    /// Lists the payments in blocks that were committed, and are not the bank's.
+    fn payments_on_other_chains(&self) -> Vec<Payment> {
+        if !self.is_broken {
+            return Vec::new();
+        }
+        let newest = |top: Index| (top.0.saturating_sub(DEPTH_MAX) + 1..=top.0).map(Index);
+        let observed = self.chain.observed();
+        let seen =
+            Vec::from_iter(newest(observed.height()).filter_map(|index| observed.block(index)));
+        let held = running(self.simulation.world()).map(|server| {
+            Vec::from_iter(newest(server.applied()).filter_map(|index| server.block_at(index)))
+        });
+
+        // Once a chain has left the bank's, none of its later blocks can be the bank's either.
+        let is_shared = |block: &&Block| !differ(Some(block), self.chain.block(block.height()));
+        let others = held.chain([seen]).flat_map(|blocks| blocks.into_iter().skip_while(is_shared));
+        let payments = others.flat_map(|block| {
+            let promise = Promise::Committed(block.height());
+            paid(block).map(move |paid| Payment {
+                id: paid.id,
+                to: paid.to,
+                amount: paid.amount,
+                promise,
+            })
+        });
+        payments.collect()
+    }
+}
+
+impl Payment {
+    fn of(state: &RequestState) -> Option<Self> {
+        let Operation::Transfer { to, amount } = state.request.operation else { return None };
+        let promise = match state.status {
+            Status::Done { verdict: Verdict::Committed { height }, .. } => Promise::Paid(height),
+            Status::Done { verdict: Verdict::Refused { .. }, .. } => Promise::Refused,
+            _ => Promise::AtMostOnce,
+        };
+        Some(Self { id: state.request.id, to, amount, promise })
+    }
+
+    /// Returns the index of the block that must have it.
+    pub(crate) fn index(&self) -> Option<Index> {
+        match self.promise {
+            Promise::Paid(index) | Promise::Committed(index) => Some(index),
+            Promise::Refused | Promise::AtMostOnce => None,
+        }
+    }
+
+    /// Returns the most that it may move.
+    fn due(&self) -> u64 {
+        if self.promise == Promise::Refused { 0 } else { self.amount }
+    }
+
+    fn moved_in(&self, block: &Block) -> u64 {
+        // If it is not known to be paid, another amount means another request with its number.
+        let amounts = paid(block)
+            .filter(|paid| paid.id == self.id && paid.to == self.to)
+            .map(|paid| paid.amount)
+            .filter(|amount| self.index().is_some() || *amount == self.amount);
+        amounts.fold(0, u64::saturating_add)
+    }
+}
