@@ -13,6 +13,7 @@
 //! ([`World::act_internally`]). Those are checked and traced, but do not join the run: they follow
 //! from the seed and from the action that started them, so a replay generates them again.
 
+use super::Circumstances;
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
 use super::node::Down;
 use super::stamped::Stamped;
@@ -39,7 +40,9 @@ impl World {
         // The stamp lets a replay repeat the action between the same two steps.
         let at = self.schedule.now;
         let stamped = Stamped { at, after_steps: self.schedule.steps, action: action.clone() };
+        let circumstances = Circumstances::of(self, &action).map(Arc::new);
         Arc::make_mut(&mut self.actions).push(stamped);
+        Arc::make_mut(&mut self.circumstances).push(circumstances);
 
         // An outside action has no cause, and starts a new chain of causes in the trace.
         let cause = self.record(None, EventKind::Acted(action.clone().into()));

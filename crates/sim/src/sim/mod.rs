@@ -48,6 +48,7 @@ mod act;
 mod act_error;
 mod administer;
 mod chaos;
+mod circumstances;
 mod clock;
 mod cluster;
 mod config;
@@ -81,6 +82,7 @@ pub mod view;
 mod world;
 
 pub use act_error::ActError;
+pub use circumstances::Circumstances;
 pub use clock::{Clock, RATE_FASTEST, RATE_SLOWEST, TRUE_RATE};
 pub use cluster::{Cluster, chain_of_file, disk_file};
 pub use config::{Config, ConfigError};

@@ -8,6 +8,7 @@
 //! This file has only the state, the start and the accessors. [`events`](super::events) makes the
 //! steps, and [`act`](super::act) executes the actions.
 
+use super::Circumstances;
 use super::chaos::ChaosState;
 use super::disks::session;
 use super::load::Load;
@@ -51,6 +52,8 @@ pub struct World {
     /// The outside actions so far. The list is shared, so that checkpoints can leave it out
     /// cheaply.
     pub(super) actions: Arc<Vec<Stamped>>,
+    /// The circumstances of each of those actions, shared likewise.
+    pub(super) circumstances: Arc<Vec<Option<Arc<Circumstances>>>>,
     /// The id of the newest event.
     pub(super) last_event: EventId,
     pub(super) outbox: Outbox,
@@ -158,6 +161,7 @@ impl World {
             chaos: ChaosState::new(seed),
             crash_rng: stream(seed, "faults"),
             actions: Arc::default(),
+            circumstances: Arc::default(),
             last_event: EventId(0),
             outbox: Outbox::default(),
             origin: Arc::new(Origin { config, setup, seed }),
@@ -366,13 +370,19 @@ impl World {
         std::mem::take(&mut self.outbox.unsaved)
     }
 
+    /// Returns the state that the action at this position of [`World::actions`] met, unless that is
+    /// a client's request.
+    pub fn circumstances(&self, position: usize) -> Option<&Circumstances> {
+        self.circumstances.get(position)?.as_deref()
+    }
+
     /// Returns a copy of the world without its list of actions.
     ///
     /// # Panics
     /// If there are events that have not been drained.
     pub(super) fn without_actions(&self) -> Self {
         assert!(self.outbox.events.is_empty(), "events are drained before a checkpoint");
-        Self { actions: Arc::default(), ..self.clone() }
+        Self { actions: Arc::default(), circumstances: Arc::default(), ..self.clone() }
     }
 
     /// Whether a scheduled entry is still valid. Once stale, an entry stays stale.

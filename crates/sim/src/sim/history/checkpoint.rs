@@ -73,6 +73,7 @@ impl Checkpoint {
     pub fn resume(&self, tip: &Simulation) -> Simulation {
         let mut world = self.world.clone();
         world.actions = Arc::new(tip.world().actions()[..self.actions].to_vec());
+        world.circumstances = Arc::new(tip.world().circumstances[..self.actions].to_vec());
         let (checkers, metrics) = (self.checkers.clone(), self.metrics.clone());
         tip.resume(world, checkers, metrics, self.trace.clone(), self.event_turn)
     }

@@ -1,18 +1,18 @@
 //! Describes the attacks among a run's actions: their words, and the leader that each has hit.
 //!
 //! A *click* is the group of actions that one press made: forging a block, for example, crashes a
-//! server, edits its disk and restarts it.
+//! server, edits its disk and restarts it. An attack is described from its click and from the
+//! [`Circumstances`] that were recorded with it, so nothing that happens later changes its row.
 
-use crate::model::queries::{faults, members};
+use crate::model::queries::faults;
+use crate::model::standing::BankChain;
 use crate::text::prose::{block, count_in_words, names};
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Endpoint, ServerId, Set, Time};
 use raftbank_bank::chain::Block;
-use raftbank_bank::channel::Groups;
 use raftbank_bank::disk::layout::ServerKey;
-use raftbank_sim::check::Committed;
 use raftbank_sim::sim::history::{Branches, LeaderSpan};
-use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
+use raftbank_sim::sim::{ActionKind, Circumstances, Simulation, Stamped, World};
 use serde::Deserialize;
 use std::ops::Range;
 
@@ -20,7 +20,7 @@ use std::ops::Range;
 /// the crashes of a power cut are one.
 pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
     let (world, actions) = (simulation.world(), simulation.world().actions());
-    let faults = faults::list(actions, simulation.checkers().committed());
+    let faults = faults::list(simulation, 0);
     let crash_together = |one: &Range<usize>, next: &Range<usize>| {
         let both = &actions[one.start..next.end];
         both.iter().all(|stamped| {
@@ -34,13 +34,17 @@ pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
                 .iter()
                 .any(|fault| actions[fault.start].action.kind() == ActionKind::Crash { server })
         };
-        if together.len() > 1 && members(world).all().all(is_hit) {
+        if together.len() > 1 && circumstances(world, together[0].start).members.all().all(is_hit) {
             attacks.push(together[0].start..together[together.len() - 1].end);
         } else {
             attacks.extend_from_slice(together);
         }
     }
     attacks
+}
+
+fn circumstances(world: &World, fault: usize) -> &Circumstances {
+    world.circumstances(fault).expect("a fault is no request")
 }
 
 /// Returns the turn of the action at this position: the number of steps and actions up to it.
@@ -53,6 +57,7 @@ pub(crate) struct Attack<'a> {
     pub action: ActionKind<'a>,
     pub is_power_cut: bool,
     pub at: Time,
+    pub met: &'a Circumstances,
     /// The position of the run's first action after it.
     pub end: usize,
     /// The servers that it has stopped or cut off.
@@ -65,7 +70,7 @@ impl<'a> Attack<'a> {
     /// Describes the fault that consists of the actions at these positions.
     pub(crate) fn of(branches: &'a Branches, positions: Range<usize>) -> Self {
         let world = branches.shown().world();
-        let end = positions.end;
+        let (end, met) = (positions.end, circumstances(world, positions.start));
         let click = &world.actions()[positions];
         let action = main_action(click);
         let at = click[0].at;
@@ -75,7 +80,7 @@ impl<'a> Attack<'a> {
             | ActionKind::Pause { server }
             | ActionKind::FillDisk { server }
             | ActionKind::Isolate { server } => vec![server],
-            ActionKind::Partition { groups } => minority(world, groups),
+            ActionKind::Partition { .. } => cut_off(met),
             _ => Vec::new(),
         };
 
@@ -90,11 +95,11 @@ impl<'a> Attack<'a> {
             .filter(|led| victims.contains(&led.leader) && led.span.until.is_none_or(has_lasted))
             .copied();
         let is_power_cut = click.len() > 1 && matches!(action, ActionKind::Crash { .. });
-        Self { action, is_power_cut, at, end, victims, leader }
+        Self { action, is_power_cut, at, met, end, victims, leader }
     }
 
     /// Says what `subject` did: `You crashed S2, the leader.`
-    pub(crate) fn description(&self, subject: &str, committed: &Committed) -> String {
+    pub(crate) fn description(&self, subject: &str, chain: BankChain) -> String {
         let predicate = match self.action {
             _ if self.is_power_cut => "cut the power".to_owned(),
             ActionKind::Crash { .. } => format!("crashed {}", self.victim_names()),
@@ -105,16 +110,19 @@ impl<'a> Attack<'a> {
                 let comma = if self.leader.is_some() { "," } else { "" };
                 return format!("The disk of {}{comma} filled up.", self.victim_names());
             }
-            ActionKind::Partition { .. } if self.victims.is_empty() => {
-                "partitioned the network".to_owned()
+            ActionKind::Partition { .. } => self.partition(),
+            ActionKind::Isolate { .. } => format!("cut off {}", self.victim_names()),
+            ActionKind::Network { settings } if settings.loss > self.met.network.loss => {
+                format!("let the network lose {} of the messages", percent(settings.loss))
             }
-            ActionKind::Partition { .. } | ActionKind::Isolate { .. } => {
-                format!("cut off {}", self.victim_names())
+            ActionKind::Network { settings } => {
+                format!("let the network damage {} of the messages", percent(settings.corruption))
             }
             ActionKind::Cut { from, to } => format!("cut a link between {from} and {to}"),
             ActionKind::Edit { server, key, value } => match (key.parse::<ServerKey>(), value) {
                 (Ok(ServerKey::Block(index)), Some(text)) => {
-                    let change = committed.block(index).and_then(|real| changed_amount(real, text));
+                    let change =
+                        chain.observed().block(index).and_then(|real| changed_amount(real, text));
                     let change = change.map(|change| format!(": {change}")).unwrap_or_default();
                     format!("forged {server}’s {}{change}", block(index))
                 }
@@ -128,6 +136,21 @@ impl<'a> Attack<'a> {
             _ => "interfered with a message".to_owned(),
         };
         format!("{subject} {predicate}.")
+    }
+
+    /// Says what a partition has changed. The network may have had others before.
+    fn partition(&self) -> String {
+        let separated = Vec::from_iter(separated(self.met));
+        let others =
+            Vec::from_iter(separated.iter().copied().filter(|id| !self.victims.contains(id)));
+        match separated[..] {
+            [one, other] => format!("separated {one} from {other}"),
+            _ if self.victims.is_empty() => "partitioned the network".to_owned(),
+            _ if self.met.restored > 0 => {
+                format!("moved {} away from {}", names(&self.victims), names(&others))
+            }
+            _ => format!("cut off {}", self.victim_names()),
+        }
     }
 
     /// Names the victims, the leader first: `S2, the leader, and S3`.
@@ -163,12 +186,37 @@ fn main_action(click: &[Stamped]) -> ActionKind<'_> {
     actions.find(|kind| matches!(kind, ActionKind::Edit { .. })).unwrap_or(click[0].action.kind())
 }
 
-/// Returns the servers outside the group that has a majority of them. Without such a group, there
-/// are none.
-fn minority(world: &World, groups: &Groups) -> Vec<ServerId> {
-    let servers = || world.nodes().map(|(id, _)| id);
-    let outside = |group: &Set<Endpoint>| -> Vec<ServerId> {
-        servers().filter(|id| !group.contains(&Endpoint::Server(*id))).collect()
+/// Returns the servers that a partition has separated from another server.
+fn separated(met: &Circumstances) -> Set<ServerId> {
+    let pairs = met.severed.iter().filter_map(|link| match *link {
+        (Endpoint::Server(one), Endpoint::Server(other)) => Some([one, other]),
+        _ => None,
+    });
+    pairs.flatten().collect()
+}
+
+/// Returns the servers that a partition has cut off from the rest of those that it has separated.
+/// That is a single server, or else a minority of their voters. If two single servers were separated,
+/// it is both. If no part keeps a majority, it is none.
+fn cut_off(met: &Circumstances) -> Vec<ServerId> {
+    let all = Vec::from_iter(separated(met));
+    if all.len() == 2 {
+        return all;
+    }
+    let is_severed = |one: ServerId, other: ServerId| {
+        met.severed.contains(&(Endpoint::Server(one.min(other)), Endpoint::Server(one.max(other))))
     };
-    groups.iter().map(outside).find(|rest| 2 * rest.len() < servers().count()).unwrap_or_default()
+    let voters =
+        |servers: &[ServerId]| servers.iter().filter(|id| met.members.is_voter(**id)).count();
+
+    // Each server of the rest has lost exactly those that were cut off.
+    let lost_by =
+        |id: &ServerId| Vec::from_iter(all.iter().copied().filter(|other| is_severed(*id, *other)));
+    let is_cut_off = |lost: &Vec<ServerId>| lost.len() == 1 || 2 * voters(lost) < voters(&all);
+    all.iter().map(lost_by).filter(is_cut_off).min_by_key(Vec::len).unwrap_or_default()
+}
+
+/// Formats a rate in parts per million: `85%`, `0.5%`.
+fn percent(per_million: u32) -> String {
+    format!("{}%", f64::from(per_million) / 1e4)
 }

@@ -1,7 +1,8 @@
 //! Renders the region *Your attacks*. It is not an ARIA live region, because the page's
 //! screen-reader announcements already include its results.
 
-use super::{Ending, Extent, Guide, Outcome, Panel, Row, SEQUENCE};
+use super::list::{AttackList, row};
+use super::{Ending, Extent, Guide, Panel, SEQUENCE};
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection;
 use crate::widgets::press::press;
@@ -9,20 +10,10 @@ use yew::prelude::*;
 
 pub(crate) fn region(panel: &Panel, send: &Callback<Command>) -> Html {
     let Panel { title, score, guide, extent } = panel;
-    let (class, rows) = match extent {
-        Extent::List => ("attacks is-list", &score.rows[..]),
-        Extent::NewestRow => {
-            ("attacks is-brief", &score.rows[score.rows.len().saturating_sub(1)..])
-        }
-        Extent::CountOnly => ("attacks is-brief", &[][..]),
-    };
-    let tone = style(score.outcome()).0;
+    let class = if *extent == Extent::List { "attacks is-list" } else { "attacks is-brief" };
     html! {
         <section {class} aria-label={*title}>
-            <h2>{ *title }{ " " }<em class={classes!((!score.rows.is_empty()).then_some(tone))}>{ score.summary() }</em></h2>
-            if !rows.is_empty() {
-                <ol>{ for rows.iter().map(row) }</ol>
-            }
+            <AttackList title={*title} score={score.clone()} extent={*extent} />
             { guide.as_ref().map(|guide| buttons("next-attack", what_to_watch(guide), next_button(guide, send), Html::default())).unwrap_or_default() }
         </section>
     }
@@ -61,30 +52,6 @@ pub(crate) fn sandbox(title: &str, send: &Callback<Command>) -> Html {
             <b>{ title.to_owned() }</b>{ " " }
             <button type="button" class="why" onclick={press(send, Command::Return)}>{ "Back to your bank" }</button>
         </p>
-    }
-}
-
-fn row(row: &Row) -> Html {
-    let (class, spoken) = match row.outcome {
-        Outcome::Survived if row.is_sequel => ("is-sequel", "not counted"),
-        outcome => style(outcome),
-    };
-    html! {
-        <li {class}>
-            <i role="img" aria-label={spoken}></i><b>{ &row.description }</b>{ " " }<span>{ &row.result }</span>
-            if row.is_elsewhere {
-                { " " }<small>{ "(in another, unsaved bank)" }</small>
-            }
-        </li>
-    }
-}
-
-/// Returns an outcome's CSS class, and its name for screen readers.
-fn style(outcome: Outcome) -> (&'static str, &'static str) {
-    match outcome {
-        Outcome::Open => ("is-open", "undecided"),
-        Outcome::Survived => ("is-survived", "survived"),
-        Outcome::Lost => ("is-lost", "money lost"),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The end of the sequence, which shows all its results together.
 
 use super::definition::Role;
-use super::{Outcome, Row, SEQUENCE, Sequence};
+use super::{Finding, Outcome, Row, SEQUENCE, Sequence};
 use crate::text::prose::{count_in_words, number};
 use raftbank_text::capitalize;
 
@@ -27,10 +27,11 @@ impl Ending {
             let sequel =
                 SEQUENCE.iter().find(|other| other.definition().role == Role::Sequel(kind));
             let sequel = sequel
-                .and_then(|sequel| Some(sequence.get(*sequel)?.row.as_ref()?.result.as_str()));
-            let additions =
-                caveat.filter(|_| row.outcome == Outcome::Survived).into_iter().chain(sequel);
-            row.result.extend(additions.map(|sentence| format!(" {sentence}")));
+                .and_then(|sequel| Some(sequence.get(*sequel)?.row.as_ref()?.result.to_string()));
+            let caveat = caveat.filter(|_| row.outcome() == Outcome::Survived).map(str::to_owned);
+            let sentences =
+                Vec::from_iter([row.result.to_string()].into_iter().chain(caveat).chain(sequel));
+            row.result = Finding::Worded(row.outcome(), sentences.join(" "));
             rows.push(row);
             in_sandbox.push(finished.was_in_sandbox);
         }
@@ -39,7 +40,7 @@ impl Ending {
 }
 
 fn headline(rows: &[Row]) -> [String; 2] {
-    let has_lost = |row: &Row| row.outcome == Outcome::Lost;
+    let has_lost = |row: &Row| row.outcome() == Outcome::Lost;
     let lost = rows.iter().filter(|row| has_lost(row)).count();
     let losers = match lost {
         0 => "None".to_owned(),

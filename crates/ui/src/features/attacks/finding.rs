@@ -1,12 +1,25 @@
-//! The results of attacks that lost no money. Each is in the past tense, so that it stays true.
+//! The result of an attack, and its words. One that is decided is in the past tense, so that it stays
+//! true.
 
+use super::harm::Harm;
 use crate::text::prose::{NBSP, block, names};
 use raftbank_bank::base::{AccountId, Index, ServerId, Span};
 use raftbank_text::{count, plural};
+use serde::{Deserialize, Serialize};
 use std::fmt;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Finding {
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Finding {
+    /// The bank has not shown yet that it works, and what it holds.
+    #[default]
+    Awaited,
+    /// An invariant is violated, and its harm is not known yet.
+    Broken,
+    /// This harm has stopped the bank, but the forgery behind it can still be undone.
+    Undoable(Harm),
+    /// A reload has ended the run of a lie that had no result.
+    Unknowable,
+
     NoLoss,
     Elected {
         leader: ServerId,
@@ -31,11 +44,61 @@ pub(super) enum Finding {
     ProvedLie(ServerId),
     /// A payment whose reply was dropped was not carried out again.
     RetryRecognized,
+
+    Lost(Harm),
+    /// Money was lost, and this attack is not known to be the cause.
+    LostInThisRun,
+    /// After a reload, an account does not have the balance that it had after this block.
+    NotRecovered {
+        index: Index,
+        account: AccountId,
+        before: u64,
+        after: u64,
+    },
+
+    /// A result of which only the words are left, as after a reload.
+    Worded(Outcome, String),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Outcome {
+    Open,
+    Survived,
+    Lost,
+}
+
+impl Finding {
+    pub(crate) fn outcome(&self) -> Outcome {
+        match self {
+            Self::Awaited | Self::Broken | Self::Undoable(_) | Self::Unknowable => Outcome::Open,
+            Self::NoLoss
+            | Self::Elected { .. }
+            | Self::Forked { .. }
+            | Self::Replaced { .. }
+            | Self::Recovered { .. }
+            | Self::Refused(_)
+            | Self::ProvedLie(_)
+            | Self::RetryRecognized => Outcome::Survived,
+            Self::Lost(_) | Self::LostInThisRun | Self::NotRecovered { .. } => Outcome::Lost,
+            Self::Worded(outcome, _) => *outcome,
+        }
+    }
 }
 
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Awaited => write!(f, "No result yet."),
+            Self::Broken => write!(f, "An invariant is violated. No money is known to be lost."),
+            Self::Unknowable => write!(f, "The page cannot tell what harm that did."),
+            Self::Undoable(harm) | Self::Lost(harm) => harm.fmt(f),
+            Self::LostInThisRun => write!(f, "Money was lost in this run."),
+            Self::NotRecovered { index, account, before, after } => write!(
+                f,
+                "The disks did not keep the chain up to {}. {account} had {before} then, and was left with {after}.",
+                block(*index)
+            ),
+            Self::Worded(_, words) => f.write_str(words),
             Self::NoLoss => write!(f, "No money was lost."),
             Self::Elected { leader, after, paid_once } => {
                 let decimals = if *after < Span::ms(100) { 3 } else { 1 };

@@ -49,17 +49,13 @@ impl Guide {
     pub(crate) fn or_way_back(self, branches: &Branches) -> Self {
         let live = branches.live().id();
         let (label, travel) = if branches.viewed().id() != live {
-            ("Return to the main branch", Travel::View(live))
+            (format!("Return to “{}”", branches.live().name()), Travel::View(live))
         } else if branches.viewed().looks_back() {
-            ("Return to the present", Travel::Now)
+            ("Return to the present".to_owned(), Travel::Now)
         } else {
             return self;
         };
-        Self {
-            watch: String::new(),
-            offer: Some((label.to_owned(), Command::Travel(travel))),
-            ..self
-        }
+        Self { watch: String::new(), offer: Some((label, Command::Travel(travel))), ..self }
     }
 
     pub(crate) fn count(&self) -> String {

@@ -1,18 +1,31 @@
 //! Finds the money that a run has lost, and the attack that is to blame. Losses are those that the
 //! challenge *Try to make the bank lose money* counts.
 
-use crate::features::sidebar::{rules, violation};
+use crate::features::sidebar::rules;
 use crate::model::queries::faults;
 use crate::model::standing::{Loss, violation_about_money};
+use raftbank_bank::base::Rule;
 use raftbank_sim::check::Property;
 use raftbank_sim::sim::{ActionKind, Simulation};
+use std::fmt;
 use std::ops::Range;
 
 /// The money that a run has lost.
-pub(super) struct Harm {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Harm {
     /// The position of the attack behind the loss, if one is known.
-    pub blamed: Option<usize>,
-    pub sentence: String,
+    pub(super) blamed: Option<usize>,
+    /// The first loss, and the number of others. `None` if only the checkers remember it.
+    pub loss: Option<(Loss, usize)>,
+    pub cause: Option<Cause>,
+}
+
+/// A cause that the words of the blamed attack do not name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    Lie,
+    /// The rule is off that executes each request only once.
+    RepeatedRequest,
 }
 
 impl Harm {
@@ -24,10 +37,9 @@ impl Harm {
         let actions = simulation.world().actions();
 
         let (losses, violation) = (Loss::all(simulation), violation_about_money(simulation));
-        let mut sentence = match losses.first() {
-            Some(first) => first.describe(losses.len() - 1),
-            None => violation::describe(simulation, violation?),
-        };
+        if losses.is_empty() && violation.is_none() {
+            return None;
+        }
 
         // Raft tolerates crashes and cuts, so with its rules on, a lie or an edit is to blame.
         // Of several, the page cannot tell which. With a rule off, the last attack before the violation is.
@@ -48,9 +60,27 @@ impl Harm {
             _ if attacks.iter().filter(|attack| is_untolerated(attack)).count() > 1 => None,
             _ => attacks.iter().position(is_untolerated),
         };
-        if blamed.is_some_and(|position| is_lie(&attacks[position])) {
-            sentence += " Raft does not tolerate liars.";
+        let is_repeated = violation.is_some_and(|found| found.property == Property::ExactlyOnce)
+            && !simulation.world().config().rules.is_on(Rule::ExactlyOnce);
+        let cause = if blamed.is_some_and(|position| is_lie(&attacks[position])) {
+            Some(Cause::Lie)
+        } else {
+            (is_repeated && !loses_reply).then_some(Cause::RepeatedRequest)
+        };
+        Some(Self { blamed, loss: losses.first().map(|first| (*first, losses.len() - 1)), cause })
+    }
+}
+
+impl fmt::Display for Harm {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.loss {
+            Some((first, others)) => f.write_str(&first.describe(others))?,
+            None => f.write_str("The checkers saw a payment get lost or repeated.")?,
         }
-        Some(Self { blamed, sentence })
+        f.write_str(match self.cause {
+            Some(Cause::Lie) => " Raft does not tolerate liars.",
+            Some(Cause::RepeatedRequest) => " The rule that recognizes a repeated request is off.",
+            None => "",
+        })
     }
 }

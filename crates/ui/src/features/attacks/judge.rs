@@ -7,14 +7,12 @@ use super::attack::{self, Attack, turn_of};
 use super::finding::Finding;
 use super::harm::Harm;
 use super::{Kind, Outcome, Row, SEQUENCE, Sandbox, Score, lost_reply, result};
-use crate::model::standing::{self, Needs};
+use crate::model::standing::{self, BankChain, Needs};
 use raftbank_bank::base::Map;
 use raftbank_sim::sim::ActionKind;
 use raftbank_sim::sim::history::{BranchId, Branches};
 use std::cell::LazyCell;
 use std::ops::Range;
-
-const LOSS_WITHOUT_BLAME: &str = "Money was lost in this run.";
 
 /// The results that have been shown, by branch.
 #[derive(Debug, Default)]
@@ -103,7 +101,7 @@ impl Results {
         for position in 0..evidence.attacks.len() {
             if !self.has(evidence.id(position), now) {
                 match evidence.row(position, *is_working) {
-                    row if row.outcome == Outcome::Open => open.push(row),
+                    row if row.outcome() == Outcome::Open => open.push(row),
                     row => self.keep(row, now),
                 }
             }
@@ -118,10 +116,11 @@ impl Results {
             && *is_working
             && result::is_answered(world, world.now())
             && self.0.values().all(|decided| {
-                decided.row.outcome != Outcome::Lost || decided.row.result == LOSS_WITHOUT_BLAME
+                decided.row.outcome() != Outcome::Lost
+                    || decided.row.result == Finding::LostInThisRun
             })
         {
-            self.keep(Row::open(now, "The bank lost money.").lost(&harm.sentence), now);
+            self.keep(Row::new(now, "The bank lost money.", Finding::Lost(*harm)), now);
         }
         open
     }
@@ -156,47 +155,61 @@ impl Evidence<'_> {
         } else {
             let kind =
                 SEQUENCE.iter().copied().find(|kind| (kind.definition().is_shown_by)(&attack));
-            (kind, attack.description(self.subject, simulation.checkers().committed()))
+            (kind, attack.description(self.subject, BankChain::of(simulation)))
         };
-        let row = Row {
+        let result = self.result(position, &attack, kind, is_working).unwrap_or_default();
+        let has_shown_its_point = match result {
+            Finding::Lost(_) => kind.is_some_and(Kind::is_counted),
+            Finding::NoLoss => attack.is_power_cut,
+            _ => result.outcome() == Outcome::Survived,
+        };
+        Row {
             is_lie: kind == Some(Kind::Lie),
             is_sequel: kind.is_some_and(|kind| !kind.is_counted()),
-            ..Row::open(self.id(position), description)
-        };
+            completes: kind.filter(|_| has_shown_its_point),
+            ..Row::new(self.id(position), description, result)
+        }
+    }
+
+    /// Finds the result of the attack at this position. Returns `None` while there is nothing to say.
+    fn result(
+        &self,
+        position: usize,
+        attack: &Attack,
+        kind: Option<Kind>,
+        is_working: bool,
+    ) -> Option<Finding> {
+        let (simulation, world) = (self.branches.shown(), self.branches.shown().world());
+        let is_sound = simulation.checkers().is_clean();
+        let next_attack_at =
+            self.attacks.get(position + 1).map(|next| world.actions()[next.start].at);
 
         // Forging the last copy stops the bank, and can still be undone.
-        let is_last_forgery = kind == Some(Kind::Forgery) && position + 1 == self.attacks.len();
-        let is_broken = !simulation.checkers().is_clean() && !result::has_converged(world);
-        let obstacle = match &self.harm {
-            Some(harm) if !is_working && is_last_forgery => Some(harm.sentence.as_str()),
-            None if is_broken => Some("An invariant is violated. No money is known to be lost."),
-            _ => None,
-        };
-        if let Some(obstacle) = obstacle {
-            return Row { result: obstacle.to_owned(), ..row };
+        let is_last_forgery = kind == Some(Kind::Forgery) && next_attack_at.is_none();
+        match self.harm {
+            Some(harm) if !is_working && is_last_forgery => return Some(Finding::Undoable(harm)),
+            None if !is_sound && !result::has_converged(world) => return Some(Finding::Broken),
+            _ => {}
         }
-        if !is_working || !result::is_answered(world, attack.at) {
-            return row;
+
+        // A run that is opened at its end may have worked again after this attack, and have been
+        // stopped by a later one.
+        let is_over = is_working && result::is_answered(world, attack.at);
+        let was_over = is_sound
+            && self.harm.is_none()
+            && result::has_committed_since(attack, simulation)
+            && next_attack_at.is_some_and(|at| result::is_answered_up_to(world, at));
+        if !is_over && !was_over {
+            return None;
         }
 
         // An attack is not survived in a bank that has lost money.
-        if let Some(harm) = &self.harm {
-            if harm.blamed != Some(position) {
-                return row.lost(LOSS_WITHOUT_BLAME);
-            }
-            return Row {
-                completes: kind.filter(|kind| kind.is_counted()),
-                ..row.lost(&harm.sentence)
-            };
+        match self.harm {
+            Some(harm) if harm.blamed == Some(position) => Some(Finding::Lost(harm)),
+            Some(_) => Some(Finding::LostInThisRun),
+            None if self.loses_reply && position == 0 => Some(lost_reply::finding(world)),
+            None => result::find(attack, self.branches),
         }
-        let finding = if is_lost_reply {
-            Some(lost_reply::finding(world))
-        } else {
-            result::find(&attack, self.branches)
-        };
-        let Some(finding) = finding else { return row };
-        let has_shown_its_point = finding != Finding::NoLoss || attack.is_power_cut;
-        Row { completes: kind.filter(|_| has_shown_its_point), ..row.survived(&finding) }
     }
 
     /// Builds the row of the latest heal, if that has ended a fork. It is listed, but is no attack.
@@ -214,7 +227,7 @@ impl Evidence<'_> {
             turn..next_attack.map_or(u64::MAX, |next| self.id(next)),
             self.branches,
         )?;
-        let row = Row::open(turn, format!("{} healed the network.", self.subject));
-        Some(Row { is_sequel: true, completes: Some(Kind::Heal), ..row.survived(&finding) })
+        let row = Row::new(turn, format!("{} healed the network.", self.subject), finding);
+        Some(Row { is_sequel: true, completes: Some(Kind::Heal), ..row })
     }
 }

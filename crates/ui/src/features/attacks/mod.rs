@@ -17,6 +17,8 @@ mod finding;
 mod guide;
 mod harm;
 mod judge;
+#[cfg(target_arch = "wasm32")]
+mod list;
 mod lost_reply;
 mod plan;
 mod reload;
@@ -30,10 +32,11 @@ mod watch;
 
 pub(crate) use definition::{Kind, SEQUENCE};
 pub(crate) use ending::Ending;
+pub(crate) use finding::{Finding, Outcome};
 pub(crate) use guide::Guide;
 pub(crate) use plan::{Plan, Step};
 pub(crate) use sandbox::Sandbox;
-pub(crate) use score::{Outcome, Row, Score};
+pub(crate) use score::{Row, Score};
 pub(crate) use sequence::Sequence;
 
 use crate::features::sidebar::announce;
@@ -137,11 +140,11 @@ impl Campaign {
         if let Some(row) = self.before_reload.as_ref().map(|before| before.compare(branches)) {
             // Once the reload's result is known, it is kept with the earlier attacks. It could not
             // be derived again, because the invariant checkers forget old balances.
-            if row.outcome == Outcome::Survived && !start.has_lost {
+            if row.outcome() == Outcome::Survived && !start.has_lost {
                 start.conclude();
             }
             start.add(&[&row]);
-            if row.outcome != Outcome::Open {
+            if row.outcome() != Outcome::Open {
                 self.sequence.record_reload(row);
                 self.earlier = start.clone();
                 self.before_reload = None;
@@ -182,8 +185,8 @@ impl Campaign {
     ) -> Option<String> {
         let is_news = attacker == Attacker::Visitor && !branches.viewed().looks_back();
         let mut sentences = Vec::new();
-        for row in self.score.rows.iter().filter(|row| is_news && row.outcome != Outcome::Open) {
-            let result = row.id.map(|id| (id, row.outcome));
+        for row in self.score.rows.iter().filter(|row| is_news && row.outcome() != Outcome::Open) {
+            let result = row.id.map(|id| (id, row.outcome()));
             if let Some(result) = result.filter(|result| !self.heard.contains(result)) {
                 self.heard.push(result);
                 sentences.push(format!("{} {}", row.description, row.result));

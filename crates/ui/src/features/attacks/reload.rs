@@ -57,28 +57,35 @@ impl Note {
 impl Before {
     /// Builds the power cut's row, by comparing the restarted bank's balances with these.
     pub(crate) fn compare(&self, branches: &Branches) -> Row {
+        Row::new(
+            ROW_ID,
+            "You cut the power with a reload.",
+            self.result(branches).unwrap_or_default(),
+        )
+    }
+
+    /// Returns `None` until there is a result.
+    fn result(&self, branches: &Branches) -> Option<Finding> {
         let world = branches.shown().world();
         let committed = branches.shown().checkers().committed();
-
-        let row = Row::open(ROW_ID, "You cut the power with a reload.");
 
         // Servers that have committed different chains have no balances to compare.
         if !branches.shown().checkers().is_clean()
             || standing::leader(world, Needs::Working).is_none()
             || !is_answered(world, Time::ZERO)
         {
-            return row;
+            return None;
         }
 
         // By now everything that has survived is committed, even if the chain is shorter than before.
         let height = self.height.min(committed.height());
-        match committed.balances_at(height).map(amounts) {
-            Some(balances) if balances != self.balances => {
-                row.lost("The disks did not keep every committed payment.")
+        let mut pairs = committed.balances_at(height)?.iter().zip(&self.balances);
+        Some(match pairs.find(|((_, after), before)| after != *before) {
+            Some((&(account, after), &before)) => {
+                Finding::NotRecovered { index: self.height, account, before, after }
             }
-            Some(_) => row.survived(&recovered(Time::ZERO, branches).unwrap_or(Finding::NoLoss)),
-            None => row,
-        }
+            None => recovered(Time::ZERO, branches).unwrap_or(Finding::NoLoss),
+        })
     }
 }
 

@@ -7,9 +7,9 @@
 
 use super::attack::{Attack, turn_of};
 use super::finding::Finding;
-use crate::model::queries::lies;
+use crate::model::queries::{faults, lies};
 use crate::model::standing::logs::Logs;
-use crate::model::standing::{self, Needs};
+use crate::model::standing::{self, BankChain, Needs};
 use raftbank_bank::bank::{self, Operation, Verdict};
 use raftbank_bank::base::{AccountId, Index, ServerId, Time};
 use raftbank_bank::chain::Block;
@@ -29,21 +29,35 @@ pub(super) fn has_converged(world: &World) -> bool {
 /// Whether every request has its answer that an attack at this time puts at stake. Automatic payments
 /// never end, so of those only the earlier ones count.
 pub(super) fn is_answered(world: &World, attack_at: Time) -> bool {
+    is_answered_up_to(world, if world.load().is_on() { attack_at } else { world.now() })
+}
+
+/// Whether every request has its answer that was made up to this time.
+pub(super) fn is_answered_up_to(world: &World, time: Time) -> bool {
     let mut requests = world.clients().flat_map(|client| client.requests());
-    requests.all(|state| {
-        state.status != Status::Pending || (world.load().is_on() && state.submitted_at > attack_at)
-    })
+    requests.all(|state| state.status != Status::Pending || state.submitted_at > time)
+}
+
+/// Whether the bank has committed a block that no log had at the time of an attack.
+pub(super) fn has_committed_since(attack: &Attack, simulation: &Simulation) -> bool {
+    BankChain::of(simulation).height() > attack.met.last_index
 }
 
 /// Finds what has followed from an attack on a bank that works. Returns `None` while
 /// more may follow.
 pub(super) fn find(attack: &Attack, branches: &Branches) -> Option<Finding> {
+    let (simulation, world) = (branches.shown(), branches.shown().world());
     match attack.action {
-        // While the clock stands still, a crash may yet become part of a power cut or a forgery.
-        ActionKind::Crash { .. } if attack.at == branches.shown().world().now() => None,
-        _ if attack.is_power_cut => Some(recovered(attack.at, branches).unwrap_or(Finding::NoLoss)),
         ActionKind::Edit { server, .. } => forgery(attack, server, branches),
-        ActionKind::Lie { server, .. } => lie(server, branches.shown()),
+        ActionKind::Lie { server, .. } => lie(server, simulation),
+        // While the clock stands still, the fault has had no effect, and may become part of another.
+        _ if attack.at == world.now() => None,
+        _ if attack.is_power_cut => Some(recovered(attack.at, branches).unwrap_or(Finding::NoLoss)),
+        // A leader in a lossy network may look well, and yet get no block through.
+        ActionKind::Network { .. } => {
+            let is_over = !faults::spoils_more(&attack.met.network, world.channel().settings());
+            (is_over || has_committed_since(attack, simulation)).then_some(Finding::NoLoss)
+        }
         _ => Some(succession(attack, branches).unwrap_or(Finding::NoLoss)),
     }
 }

@@ -1,12 +1,12 @@
 //! The list of attacks and their count.
 
 use super::Kind;
-use super::finding::Finding;
+use super::finding::{Finding, Outcome};
 use raftbank_text::thousands;
 use serde::{Deserialize, Serialize};
 
-/// The length of the list. The stylesheet shows as many rows as fit.
-const ROWS_MAX: usize = 5;
+/// The length of the list.
+const ROWS_MAX: usize = 100;
 
 /// The counts include the attacks that are not listed any more.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,6 +14,8 @@ const ROWS_MAX: usize = 5;
 pub(crate) struct Score {
     /// The newest attacks, oldest first.
     pub rows: Vec<Row>,
+    /// The number of older rows, which are not listed any more.
+    pub unlisted: usize,
     pub survived: u64,
     /// The number of attacks without a result, and of the lies among them.
     open: u64,
@@ -26,53 +28,59 @@ pub(crate) struct Score {
 
 /// An attack and its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "StoredRow", into = "StoredRow")]
 pub(crate) struct Row {
     /// The turn of the attack, which is its position among the run's steps and actions. `None` if
     /// it belongs to an earlier run.
-    #[serde(skip)]
     pub id: Option<u64>,
     /// The part of the sequence that this attack has shown to its end.
-    #[serde(skip)]
     pub completes: Option<Kind>,
     /// Whether it is a lie, whose harm may show only after its run has ended.
-    #[serde(default)]
     pub is_lie: bool,
     /// Whether it took place in another, unsaved bank.
-    #[serde(default)]
     pub is_elsewhere: bool,
     /// Whether it only follows up an attack, as a heal does, and is therefore not counted.
-    #[serde(default)]
     pub is_sequel: bool,
     pub description: String,
-    pub result: String,
-    pub outcome: Outcome,
+    pub result: Finding,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Outcome {
-    /// The bank has not shown yet that it works, and what it holds.
-    #[default]
-    Open,
-    Survived,
-    Lost,
+/// A [`Row`] as it is stored across a reload, with the words of its result.
+#[derive(Serialize, Deserialize)]
+struct StoredRow {
+    #[serde(default)]
+    is_lie: bool,
+    #[serde(default)]
+    is_elsewhere: bool,
+    #[serde(default)]
+    is_sequel: bool,
+    description: String,
+    result: String,
+    outcome: Outcome,
+}
+
+impl From<Row> for StoredRow {
+    fn from(Row { is_lie, is_elsewhere, is_sequel, description, result, .. }: Row) -> Self {
+        let outcome = result.outcome();
+        Self { is_lie, is_elsewhere, is_sequel, description, result: result.to_string(), outcome }
+    }
+}
+
+impl From<StoredRow> for Row {
+    fn from(stored: StoredRow) -> Self {
+        let StoredRow { is_lie, is_elsewhere, is_sequel, description, result, outcome } = stored;
+        let result = Finding::Worded(outcome, result);
+        Self { id: None, completes: None, is_lie, is_elsewhere, is_sequel, description, result }
+    }
 }
 
 impl Row {
-    pub(super) fn open(id: u64, description: impl Into<String>) -> Self {
-        Self {
-            id: Some(id),
-            description: description.into(),
-            result: "No result yet.".to_owned(),
-            ..Self::default()
-        }
+    pub(super) fn new(id: u64, description: impl Into<String>, result: Finding) -> Self {
+        Self { id: Some(id), description: description.into(), result, ..Self::default() }
     }
 
-    pub(super) fn survived(self, finding: &Finding) -> Self {
-        Self { outcome: Outcome::Survived, result: finding.to_string(), ..self }
-    }
-
-    pub(super) fn lost(self, result: impl Into<String>) -> Self {
-        Self { outcome: Outcome::Lost, result: result.into(), ..self }
+    pub(crate) fn outcome(&self) -> Outcome {
+        self.result.outcome()
     }
 }
 
@@ -108,12 +116,14 @@ impl Score {
         for row in rows.iter().filter(|row| !row.is_sequel) {
             self.count(row);
         }
+        let all = self.rows.len() + rows.len();
+        self.unlisted = self.unlisted.saturating_add(all.saturating_sub(ROWS_MAX));
         self.rows.extend(rows[rows.len().saturating_sub(ROWS_MAX)..].iter().copied().cloned());
         self.rows.drain(..self.rows.len().saturating_sub(ROWS_MAX));
     }
 
     fn count(&mut self, row: &Row) {
-        match row.outcome {
+        match row.outcome() {
             Outcome::Survived => self.survived = self.survived.saturating_add(1),
             Outcome::Open => {
                 self.open = self.open.saturating_add(1);
@@ -138,12 +148,8 @@ impl Score {
     /// Decides the open attacks of an earlier run, because the bank has restarted with all its money.
     /// That says nothing about a lie, which may have left a block on too few disks.
     pub(super) fn conclude(&mut self) {
-        for row in self.rows.iter_mut().filter(|row| row.outcome == Outcome::Open) {
-            if row.is_lie {
-                row.result = "The page cannot tell what harm that did.".to_owned();
-            } else {
-                *row = row.clone().survived(&Finding::NoLoss);
-            }
+        for row in self.rows.iter_mut().filter(|row| row.outcome() == Outcome::Open) {
+            row.result = if row.is_lie { Finding::Unknowable } else { Finding::NoLoss };
         }
         self.survived = self.survived.saturating_add(self.open.saturating_sub(self.open_lies));
         self.open = self.open_lies;

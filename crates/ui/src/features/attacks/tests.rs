@@ -1,9 +1,11 @@
 //! Tests of the results of attacks that are made by hand. The controller's tests follow *Next*.
 
-use super::{Attacker, Campaign, Outcome, Panel};
+use super::harm::{Cause, Harm};
+use super::{Attacker, Campaign, Finding, Outcome, Panel};
 use crate::features::sidebar::Actions;
 use crate::model::command::Command;
 use crate::model::queries::leader_id;
+use crate::model::standing::{Loss, LossKind};
 use crate::model::tamper::Tampering;
 use crate::testing::{at, new_simulation};
 use raftbank_bank::base::{Identity, Index, Rule, Rules, ServerId, Span};
@@ -109,11 +111,11 @@ impl Visit {
 
     /// Runs until the attack that was begun has its result, and returns that.
     #[track_caller]
-    fn result(&mut self) -> String {
+    fn result(&mut self) -> Finding {
         for _ in 0..2_000 {
-            let (outcome, text) = self.newest();
-            if outcome != Outcome::Open {
-                return text;
+            let (_, result) = self.newest();
+            if result.outcome() != Outcome::Open {
+                return result;
             }
             self.run(self.refresh_ms);
         }
@@ -128,9 +130,9 @@ impl Visit {
         self.panel().score.summary()
     }
 
-    fn newest(&self) -> (Outcome, String) {
+    fn newest(&self) -> (String, Finding) {
         let row = self.panel().score.rows.pop().expect("there is an attack");
-        (row.outcome, format!("{} {}", row.description, row.result).replace('\u{a0}', " "))
+        (row.description, row.result)
     }
 
     fn followers(&self) -> Vec<ServerId> {
@@ -145,7 +147,7 @@ impl Visit {
 
 #[test]
 fn a_partition_says_whether_the_chain_forked() {
-    for (wait_ms, ending) in [(0, "block reached no majority."), (2_000, "s later.")] {
+    for (wait_ms, is_forked) in [(0, true), (2_000, false)] {
         let mut visit = Visit::new(5, 42);
         visit.press(PAY);
         visit.run(1_000);
@@ -153,11 +155,12 @@ fn a_partition_says_whether_the_chain_forked() {
         visit.run(wait_ms);
         visit.press(PAY);
         let result = visit.result();
-        assert!(result.ends_with(ending), "{result}");
+        assert_eq!(matches!(result, Finding::Forked { .. }), is_forked, "{result}");
+        assert_eq!(matches!(result, Finding::Elected { .. }), !is_forked, "{result}");
         visit.act("heal");
         visit.run(3_000);
-        assert!(visit.panel().score.rows[0].result.replace('\u{a0}', " ").ends_with(ending));
-        assert_eq!(visit.result().contains("The leader replaced block 3 on"), wait_ms == 0);
+        assert_eq!(visit.panel().score.rows[0].result, result);
+        assert_eq!(matches!(visit.result(), Finding::Replaced { index: Index(3), .. }), is_forked);
     }
 }
 
@@ -207,15 +210,18 @@ fn a_lie_stays_open_and_is_blamed_for_the_loss_that_crashes_complete() {
     visit.act(&format!("crash {honest}"));
     visit.act(&format!("Alice: transfer Bob 10 via {leader}"));
     visit.run(1_000);
-    assert_eq!(visit.panel().score.rows[0].outcome, Outcome::Open);
-    assert_eq!(visit.panel().score.closed().rows[0].outcome, Outcome::Open, "also after a reload");
+    assert_eq!(visit.panel().score.rows[0].outcome(), Outcome::Open);
+    assert_eq!(
+        visit.panel().score.closed().rows[0].outcome(),
+        Outcome::Open,
+        "also after a reload"
+    );
 
     visit.act(&format!("crash {leader}"));
     visit.act(&format!("restart {honest}"));
     visit.run(3_000);
     let lie = &visit.panel().score.rows[0];
-    assert_eq!(lie.outcome, Outcome::Lost);
-    assert!(lie.result.ends_with("Raft does not tolerate liars."), "{lie:?}");
+    assert!(matches!(lie.result, Finding::Lost(Harm { cause: Some(Cause::Lie), .. })), "{lie:?}");
 }
 
 #[test]
@@ -226,7 +232,7 @@ fn a_power_cut_that_loses_a_payment_is_red() {
     visit.run(1_000);
     visit.reload_with(old_disks);
     visit.refresh();
-    assert!(visit.result().ends_with("The disks did not keep every committed payment."));
+    assert!(matches!(visit.result(), Finding::NotRecovered { before: 90, after: 100, .. }));
     assert_eq!(visit.summary(), "money lost");
 }
 
@@ -261,7 +267,7 @@ fn undoing_a_forgery_is_no_attack_and_forging_every_copy_loses_money() {
     };
     let server = visit.followers()[0];
     let undo = forge(&mut visit, server);
-    assert!(visit.newest().1.ends_with("No result yet."));
+    assert_eq!(visit.newest().1, Finding::Awaited);
     undo.into_iter().for_each(|action| visit.apply(action));
     visit.act(&format!("restart {server}"));
     assert_eq!(visit.summary(), "1 survived, no money lost");
@@ -270,7 +276,8 @@ fn undoing_a_forgery_is_no_attack_and_forging_every_copy_loses_money() {
         forge(&mut visit, server);
     }
     assert_eq!(visit.summary(), "1 survived, money lost");
-    assert!(visit.newest().1.contains("No server still has Alice’s payment"));
+    let Finding::Undoable(Harm { loss, .. }) = visit.newest().1 else { panic!("it is decided") };
+    assert!(matches!(loss, Some((Loss { kind: LossKind::NoCopy(Index(2)), .. }, 0))));
 }
 
 #[test]
@@ -288,18 +295,18 @@ fn the_list_follows_time_travel_and_branches() {
     visit.branches.look_at(branch, seek.into_simulation());
     visit.refresh();
     let past = visit.panel();
-    assert_eq!((past.score.rows.len(), visit.newest().0), (1, Outcome::Open));
+    assert_eq!((past.score.rows.len(), visit.newest().1), (1, Finding::Awaited));
     assert_eq!(visit.result(), elected);
     assert_eq!(visit.times_heard("You crashed"), 1);
 
     let follower = visit.followers().into_iter().find(|id| visit.world().server(*id).is_some());
     visit.act(&format!("pause {}", follower.expect("four servers are up")));
-    assert!(visit.newest().1.starts_with("You paused"));
+    assert!(visit.newest().0.starts_with("You paused"));
     assert_eq!(visit.panel().score.rows.len(), 2);
 
     visit.branches.view(branch).expect("the branch exists");
     visit.refresh();
-    assert!(visit.newest().1.starts_with("You cut off"));
+    assert!(visit.newest().0.starts_with("You cut off"));
 }
 
 #[test]
@@ -313,7 +320,89 @@ fn random_faults_and_imported_runs_are_not_the_visitors() {
     imported.attacker = Attacker::Unknown;
     assert_eq!(imported.campaign.panel(Attacker::Unknown), None);
     imported.press(CRASH);
-    assert!(imported.result().starts_with("Somebody crashed"));
+    imported.result();
+    assert!(imported.newest().0.starts_with("Somebody crashed"));
     assert_eq!(imported.panel().title, "Attacks in this run");
     assert_eq!(imported.times_heard("Somebody"), 0);
+}
+
+#[test]
+fn a_row_names_what_a_partition_changed_and_a_repair_has_none() {
+    // S2 leads.
+    for (servers, moves, descriptions) in [
+        (
+            3,
+            "partition S2 | S1 S3; partition S1 | S2 | S3; partition S1 S2 | S3",
+            &["You cut off S2, the leader.", "You separated S1 from S3."][..],
+        ),
+        (
+            5,
+            "partition S1 | S2 S3 S4 S5; partition S1 | S3 | S2 S4 S5; partition S3 | S1 S2 S4 S5",
+            &["You cut off S1.", "You cut off S3."],
+        ),
+        (
+            5,
+            "partition S1 S3 | S2 S4 S5; partition S1 S3 S4 | S2 S5; partition S1 S2 S3 S4 | S5",
+            &["You cut off S1 and S3.", "You moved S4 away from S2 and S5."],
+        ),
+        (5, "partition S1 S3 | S2 S4 | S5", &["You partitioned the network."]),
+        (
+            5,
+            "members S1-S2-S3; partition S2 S4 S5 | S1 S3",
+            &["You cut off S2, the leader, and two others."],
+        ),
+    ] {
+        let mut visit = Visit::new(servers, 42);
+        if leader_id(visit.world()) != ServerId::new(2) {
+            visit.act("transfer leadership S2");
+        }
+        for action in moves.split("; ") {
+            visit.run(if visit.world().channel().groups().is_none() { 2_000 } else { 0 });
+            visit.act(action);
+        }
+        let rows = visit.panel().score.rows;
+        assert_eq!(Vec::from_iter(rows.iter().map(|row| &row.description)), descriptions);
+    }
+}
+
+#[test]
+fn a_power_cut_stays_one_attack_when_the_members_change() {
+    let mut visit = Visit::new(4, 42);
+    visit.act("members S1-S2-S3");
+    visit.run(2_000);
+    for verb in ["crash", "restart"] {
+        ServerId::first(3).for_each(|id| visit.act(&format!("{verb} {id}")));
+        visit.run(2_000);
+    }
+    visit.act("members S1-S2-S3-S4");
+    visit.run(2_000);
+    assert_eq!(visit.summary(), "1 survived, no money lost");
+}
+
+#[test]
+fn a_run_that_is_opened_later_has_the_results_that_its_commits_prove() {
+    let mut visit = Visit::new(3, 42);
+    visit.press(CRASH);
+    let elected = visit.result();
+    visit.run(500);
+    visit.press(CRASH);
+    visit.run(2_000);
+    visit.campaign = Campaign::default();
+    visit.refresh();
+    assert_eq!(visit.panel().score.rows[0].result, elected);
+    assert_eq!(visit.summary(), "1 survived, 1 undecided");
+}
+
+#[test]
+fn a_fault_is_survived_only_once_the_bank_has_worked_under_it() {
+    let mut visit = Visit::new(3, 42);
+    visit.act("cut S1 -> Alice");
+    assert_eq!(visit.newest().1, Finding::Awaited);
+    assert_eq!(visit.result(), Finding::NoLoss);
+
+    visit.act("network delay=10ms-30ms loss=1%");
+    visit.run(500);
+    assert_eq!(visit.newest().1, Finding::Awaited);
+    visit.press(PAY);
+    assert_eq!(visit.result(), Finding::NoLoss);
 }

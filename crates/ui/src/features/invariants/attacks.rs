@@ -1,13 +1,13 @@
 //! Checks each row of *Your attacks* against the record of the trace.
 //!
 //! This is test code. The [`Record`] is kept from the run's events alone, so it is independent of
-//! the page. Each result is recognized by its words, and one that no pattern knows counts as false.
+//! the page.
 
 use super::record::{Record, Reign};
 use super::visit;
-use crate::features::attacks::{Attacker, Campaign, Outcome, Row, Score};
+use crate::features::attacks::{Attacker, Campaign, Finding, Outcome, Row, Score};
 use crate::model::queries::faults;
-use raftbank_bank::base::{Hash, Index, ServerId, Term, Time};
+use raftbank_bank::base::{Hash, Index, ServerId, Span, Term, Time};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
 
@@ -36,69 +36,62 @@ pub(crate) fn check(simulation: &Simulation, record: &Record, score: &Score) -> 
 /// Judges one row. Returns `None` if it names an action, a leader or a server that there is not.
 fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) -> Option<bool> {
     let world = simulation.world();
-    // A loss is worded by the queries that their own tests check.
-    if row.outcome == Outcome::Lost || (has_lost && row.outcome == Outcome::Open) {
-        return Some(true);
+    // `check` has made sure that this run may lose money.
+    if row.outcome() == Outcome::Lost {
+        return Some(has_lost);
     }
 
     // A row's id is the turn of its action: the number of steps and actions up to and including it.
     let mut actions = world.actions().iter().zip(1_u64..);
     let (action, _) = actions.find(|(action, count)| Some(action.after_steps + count) == row.id)?;
     let at = action.at;
-    let old = match row.description.split_once(", the leader") {
-        Some((start, _)) => Some(reign_at(record, server(start.rsplit(' ').next()?)?, at)?),
-        None => None,
-    };
-    let result = row.result.replace('\u{a0}', " ");
-    let is_elected = |name: &str, delay: &dyn Fn(u64) -> bool| {
-        let mut later = record.reigns.iter().filter(|reign| reign.from >= at);
-        later.any(|reign| Some(reign.leader) == server(name) && delay(reign.from.since(at).0))
-    };
-    Some(match result.split(' ').collect::<Vec<_>>()[..] {
-        // This score was made at this moment, so a survival needs a leader now.
-        _ if row.outcome == Outcome::Survived && record.running.values().all(Option::is_none) => {
-            false
-        }
-        [name, "was", "elected", seconds, "s", "later.", ref payment @ ..] => {
-            let micros = (seconds.parse::<f64>().ok()? * 1e6).round() as u64;
+    let mut servers = world.nodes().map(|(id, _)| id);
+    if let Some(named) = servers.find(|id| row.description.contains(&format!("{id}, the leader"))) {
+        reign_at(record, named, at)?;
+    }
+
+    // A survival needs a leader now, or one that has led since.
+    let has_worked = record.running.values().any(Option::is_some)
+        || record.reigns.iter().any(|reign| reign.until.is_some_and(|until| until > at));
+    if row.outcome() == Outcome::Survived && !has_worked {
+        return Some(false);
+    }
+    Some(match row.result {
+        Finding::Elected { leader, after, paid_once } => {
             let mut requests = world.clients().flat_map(|client| client.requests());
             let is_paid = requests.any(|state| {
                 state.submitted_at == at && record.committed.contains(&state.request.id)
             });
-            is_elected(name, &|delay| micros.abs_diff(delay) <= 50_000)
-                && (payment.is_empty() || is_paid)
+            record.reigns.iter().any(|reign| reign.leader == leader && reign.from == at + after)
+                && (paid_once.is_none() || is_paid)
         }
-        [payments, _, "was" | "were", "recovered", ..] => {
-            record.reigns.iter().any(|reign| reign.from > at)
-                && payments.parse::<usize>().ok()? <= record.committed.len()
+        Finding::Recovered { payments } => {
+            record.reigns.iter().any(|reign| reign.from > at) && payments <= record.committed.len()
         }
-        ["The", "chain", "forked.", ..] => {
-            let term = old?.term;
+        Finding::Forked { miner } => {
+            let term = reign_at(record, miner, at)?.term;
             blocks_of(record, term).any(|(index, hash)| {
                 !record.applied.contains(&hash) && rivals(record, term, index).next().is_some()
             })
         }
-        ["The", "leader", "replaced", "block", index, ..] => {
-            let index = Index(index.parse().ok()?);
+        Finding::Replaced { index, .. } => {
             record.logged.iter().any(|(_, at, hash)| *at == index && !record.applied.contains(hash))
         }
-        [name, "checked", "its", "disk,", ..] => {
-            let forged = server(name)?;
+        Finding::Refused(forged) => {
             record.refusals.iter().any(|(id, when)| *id == forged && *when >= at)
         }
-        [name, "own", "signatures", ..] => {
-            let liar = server(name.strip_suffix("’s")?)?;
+        Finding::ProvedLie(liar) => {
             simulation.checkers().accountability()?.lies().any(|(_, lie)| lie.liar == liar)
         }
-        ["No", "money", "was", "lost."] => true,
-        ["No", "result", "yet."] => row.outcome == Outcome::Open,
-        ["An", "invariant", ..] => !simulation.checkers().is_clean(),
-        _ => false,
+        Finding::NoLoss | Finding::Awaited => true,
+        Finding::Broken => !simulation.checkers().is_clean(),
+        Finding::Undoable(_) | Finding::Lost(_) | Finding::LostInThisRun => has_lost,
+        // These take a reload or a sandbox, which a run on its own does not have.
+        Finding::Unknowable
+        | Finding::NotRecovered { .. }
+        | Finding::RetryRecognized
+        | Finding::Worded(..) => false,
     })
-}
-
-fn server(name: &str) -> Option<ServerId> {
-    name.parse().ok()
 }
 
 fn reign_at(record: &Record, leader: ServerId, at: Time) -> Option<&Reign> {
@@ -124,12 +117,13 @@ fn a_false_result_is_found() {
     for seed in 100..110 {
         visit(seed, |bank, record, page| {
             let Some(row) = page.attacks.rows.last() else { return true };
+            let server = ServerId::new(1).unwrap();
             for result in [
-                "S1 was elected 999.0 s later.",
-                "The leader replaced block 99999 on S1.",
-                "S1 did something that no check knows.",
+                Finding::Elected { leader: server, after: Span::secs(999), paid_once: None },
+                Finding::Replaced { servers: vec![server], index: Index(99_999) },
+                Finding::RetryRecognized,
             ] {
-                let row = Row { result: result.into(), outcome: Outcome::Survived, ..row.clone() };
+                let row = Row { result: result.clone(), ..row.clone() };
                 let mut score = page.attacks.clone();
                 score.rows = vec![row];
                 assert!(check(bank.shown(), record, &score).is_err(), "{result}");

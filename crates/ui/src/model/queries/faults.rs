@@ -1,14 +1,18 @@
 //! Counts the faults among a run's actions.
 //!
-//! A fault is a crash, stop or pause of a server; a partition, an isolation or a cut link; a message
-//! that is dropped, delayed, duplicated or tampered with; a disk that is filled or edited; or a
-//! server that is made to lie. Payments, restarts, healing, repairs, changes of settings and putting
-//! a committed block back on a disk are not faults.
+//! A fault is a crash, stop or pause of a server; a partition, an isolation or a cut link; a higher
+//! rate of lost or damaged messages; a message that is dropped, delayed, duplicated or tampered with;
+//! a disk that is filled or edited; or a server that is made to lie.
+//!
+//! Payments, restarts, healing, repairs, other settings and putting a committed block back on a disk
+//! are not faults. Nor is a partition that restores more links than it blocks, as when a server
+//! leaves the minority to join the majority.
 
+use crate::model::standing::BankChain;
 use raftbank_bank::base::{Endpoint, ServerId};
+use raftbank_bank::channel::Settings;
 use raftbank_bank::disk::layout::ServerKey;
-use raftbank_sim::check::Committed;
-use raftbank_sim::sim::{ActionKind, Stamped};
+use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
 use std::ops::Range;
 
 /// The part of the cluster that a fault hits.
@@ -22,30 +26,29 @@ enum Target {
     Other,
 }
 
-/// Returns the positions of each fault's actions. One click is one fault: cutting both directions
-/// of a link is one, and so is crashing a server to write tampered blocks to its disk. `committed`
-/// holds the real blocks, by which an edit that restores one is recognised.
-pub(crate) fn list(actions: &[Stamped], committed: &Committed) -> Vec<Range<usize>> {
-    let is_same_click = |one: &Stamped, next: &Stamped| {
-        (one.at, one.after_steps, target(one)) == (next.at, next.after_steps, target(next))
-            && target(one) != Some(Target::Other)
-    };
+/// Returns the positions of each fault's actions, from the action at `first` on. One click is one
+/// fault: cutting both directions of a link is one, and so is crashing a server to write tampered
+/// blocks to its disk.
+pub(crate) fn list(simulation: &Simulation, first: usize) -> Vec<Range<usize>> {
+    let (world, actions) = (simulation.world(), simulation.world().actions());
+    let targets = (first..actions.len()).map(|position| (position, target(world, position)));
+    let targets: Vec<_> = targets.collect();
 
     // Actions that hit one target between the same two steps come from one click.
-    let mut faults = Vec::new();
-    let mut start = 0;
-    for click in actions.chunk_by(is_same_click) {
-        if target(&click[0]).is_some() && !restores_a_disk(click, committed) {
-            faults.push(start..start + click.len());
-        }
-        start += click.len();
-    }
+    let moment = |position: usize| (actions[position].at, actions[position].after_steps);
+    let clicks = targets.chunk_by(|(one, target), (next, next_target)| {
+        moment(*one) == moment(*next) && target == next_target && *target != Some(Target::Other)
+    });
+    let faults = clicks.filter(|click| click[0].1.is_some());
     faults
+        .map(|click| click[0].0..click[0].0 + click.len())
+        .filter(|click| !restores_a_disk(&actions[click.clone()], BankChain::of(simulation)))
+        .collect()
 }
 
-/// Returns the latest of the actions that is a fault.
-pub(crate) fn latest(actions: &[Stamped]) -> Option<ActionKind<'_>> {
-    actions.iter().rfind(|stamped| target(stamped).is_some()).map(|stamped| stamped.action.kind())
+/// Whether messages are lost or damaged more often than before.
+pub(crate) fn spoils_more(before: &Settings, after: &Settings) -> bool {
+    after.loss > before.loss || after.corruption > before.corruption
 }
 
 /// Whether any of the actions edits a disk.
@@ -54,24 +57,25 @@ pub(crate) fn edits_a_disk(actions: &[Stamped]) -> bool {
 }
 
 /// Whether a click's first edit writes the committed block, as undoing a forgery does.
-fn restores_a_disk(click: &[Stamped], committed: &Committed) -> bool {
+fn restores_a_disk(click: &[Stamped], chain: BankChain) -> bool {
     let first_edit = click.iter().find_map(|stamped| match stamped.action.kind() {
         ActionKind::Edit { key, value, .. } => Some((key.parse::<ServerKey>().ok(), value)),
         _ => None,
     });
     let Some((Some(ServerKey::Block(index)), Some(text))) = first_edit else { return false };
-    committed.block(index).is_some_and(|block| *block.text() == *text)
+    chain.block(index).is_some_and(|block| *block.text() == *text)
 }
 
-/// Returns the target of an action that is a fault.
-fn target(stamped: &Stamped) -> Option<Target> {
+/// Returns the target of the action at this position, if that is a fault.
+fn target(world: &World, position: usize) -> Option<Target> {
     use ActionKind::*;
-    match stamped.action.kind() {
+    let met = world.circumstances(position)?;
+    match world.actions()[position].action.kind() {
         Crash { server } | Edit { server, .. } => Some(Target::Server(server)),
         Cut { from, to } => Some(Target::Link(from.min(to), from.max(to))),
-        Stop { .. } | Pause { .. } | FillDisk { .. } | Partition { .. } | Isolate { .. } => {
-            Some(Target::Other)
-        }
+        Partition { .. } if met.severed.len() >= met.restored.max(1) => Some(Target::Other),
+        Network { settings } if spoils_more(&met.network, &settings) => Some(Target::Other),
+        Stop { .. } | Pause { .. } | FillDisk { .. } | Isolate { .. } => Some(Target::Other),
         Drop { .. } | Delay { .. } | Duplicate { .. } | Tamper { .. } => Some(Target::Other),
         Lie { trick: Some(_), .. } => Some(Target::Other),
         _ => None,
@@ -81,29 +85,28 @@ fn target(stamped: &Stamped) -> Option<Target> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::testing::fresh;
-    use raftbank_bank::base::Time;
-    use raftbank_engine::scenario::parse_action;
+    use crate::testing::{act, fresh};
 
     #[test]
     fn each_click_that_breaks_something_is_one_fault() {
-        let simulation = fresh(3);
         for (actions, faults) in [
-            ("Alice: transfer Bob 10, restart S1, heal, repair S2, disk S1 5ms, nudge S1", 0),
+            ("Alice: transfer Bob 10, heal, disk S1 5ms, nudge S1", 0),
             ("crash S1, crash S2, pause S3", 3),
             ("crash S1, restart S1, crash S1", 2),
             ("cut S1 -> S2, cut S2 -> S1", 1),
             ("cut S1 -> S2, cut S1 -> S3", 2),
-            ("partition S1 | S2 S3, isolate S2, tamper S1 -> S3, drop m4", 4),
+            ("partition S1 | S2 S3 S4 S5, isolate S2, tamper S1 -> S3", 3),
+            ("partition S1 | S2 S3 S4 S5, partition S1 | S2 S3 S4 S5", 1),
+            ("partition S1 | S2 | S3 S4 S5, partition S1 S2 | S3 S4 S5", 1),
+            ("partition S1 S2 | S3 S4 S5, partition S1 | S2 S3 S4 S5", 1),
+            ("partition S1 S2 | S3 S4 S5, partition S1 S2 S3 | S4 S5", 2),
+            ("isolate S1, partition S1 | S2 S3 S4 S5", 1),
+            ("network delay=9ms-9ms loss=50%, network delay=1ms-1ms loss=20%", 1),
             ("crash S2, edit S2 block/2 \"a\", edit S2 block/3 \"b\", restart S2", 1),
-            ("edit S2 block/2 removed, edit S3 block/2 removed", 2),
-            ("lie S1 two-chains, lie S1 off", 1),
         ] {
-            let action = |text| parse_action(text).unwrap();
-            let stamp = |text| Stamped { at: Time::ZERO, after_steps: 0, action: action(text) };
-            let stamped: Vec<Stamped> = actions.split(", ").map(stamp).collect();
-            let found = list(&stamped, simulation.checkers().committed());
-            assert_eq!(found.len(), faults, "{actions}");
+            let mut simulation = fresh(5);
+            actions.split(", ").for_each(|action| act(&mut simulation, action));
+            assert_eq!(list(&simulation, 0).len(), faults, "{actions}");
         }
     }
 }

@@ -212,7 +212,8 @@ impl Load {
 fn lead_up(end: &Simulation, failed_at: Time) -> Option<usize> {
     let actions = end.world().actions();
     let before = &actions[..actions.partition_point(|stamped| stamped.at <= failed_at)];
-    let faults = faults::list(before, end.checkers().committed());
+    let mut faults = faults::list(end, 0);
+    faults.retain(|fault| fault.start < before.len());
     let mut earlier = before[..faults.last().map_or(before.len(), |fault| fault.start)].iter();
     let request =
         earlier.rposition(|stamped| matches!(stamped.action.kind(), ActionKind::Submit { .. }));

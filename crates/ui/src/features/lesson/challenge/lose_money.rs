@@ -33,7 +33,7 @@ pub(super) fn narration(
     // The past, other branches and the solution are not graded, but they are counted too.
     let losses =
         if progress.losses.is_empty() { Loss::all(simulation) } else { progress.losses.clone() };
-    let faults = faults::list(actions, simulation.checkers().committed()).len();
+    let faults = faults::list(simulation, round.from.actions).len();
     let lost = losses.iter().map(Loss::amount).fold(0, u64::saturating_add);
     let mut page = ChallengePage {
         counters: vec![
@@ -53,7 +53,7 @@ pub(super) fn narration(
     }
     match player.progress() {
         Some(progress) if progress.shows_solution => solution(page, player),
-        _ if losses.is_empty() => open(page, round, progress, actions, simulation),
+        _ if losses.is_empty() => open(page, round, progress, simulation),
         _ => won(page, player, round, actions),
     }
 }
@@ -63,16 +63,15 @@ fn open(
     page: ChallengePage,
     round: Round,
     progress: &RoundProgress,
-    actions: &[Stamped],
     simulation: &Simulation,
 ) -> ChallengePage {
     let world = simulation.world();
-    let faults = faults::list(actions, simulation.checkers().committed()).len();
+    let faults = faults::list(simulation, round.from.actions);
     let has_stopped = matches!(
         Headline::of(world).leadership,
         Claim::TooDamaged(_) | Claim::NoMajority { .. } | Claim::AllDown
     );
-    let is_offered = round.rule().is_none() && faults >= FAULTS_BEFORE_OFFER;
+    let is_offered = round.rule().is_none() && faults.len() >= FAULTS_BEFORE_OFFER;
     let hint =
         round.playback.challenge.as_ref().and_then(|challenge| challenge.goal.hint.as_deref());
 
@@ -101,7 +100,8 @@ fn open(
     // The round has paused for the visitor's move, and nothing has happened since.
     let is_cued = progress.cued_at == Some(world.turn());
     // With a rule off, the task says what to do next, and stays.
-    let survival = if round.rule().is_none() { faults::latest(actions) } else { None };
+    let latest = faults.last().filter(|_| round.rule().is_none());
+    let survival = latest.map(|fault| world.actions()[fault.start].action.kind());
     ChallengePage {
         headline: survival.map_or(page.headline, |fault| why_it_survived(fault, simulation)),
         means: Means::Actions,
@@ -119,9 +119,13 @@ fn why_it_survived(fault: ActionKind, simulation: &Simulation) -> String {
         (ActionKind::Partition { .. } | ActionKind::Isolate { .. } | ActionKind::Cut { .. }, _) => {
             "Only a side with a majority can commit, so there is still one chain.".to_owned()
         }
-        (ActionKind::Drop { .. } | ActionKind::Delay { .. } | ActionKind::Duplicate { .. }, _) => {
-            "Lost messages are sent again, and the bank pays each request only once.".to_owned()
-        }
+        (
+            ActionKind::Network { .. }
+            | ActionKind::Drop { .. }
+            | ActionKind::Delay { .. }
+            | ActionKind::Duplicate { .. },
+            _,
+        ) => "Lost messages are sent again, and the bank pays each request only once.".to_owned(),
         (ActionKind::Tamper { .. }, _) => {
             "A follower checks each block, and refuses one that was changed.".to_owned()
         }

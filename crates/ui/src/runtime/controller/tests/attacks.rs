@@ -2,6 +2,7 @@
 
 use super::browser::act;
 use super::tab::{Tab, signed};
+use crate::features::attacks::Finding;
 use crate::features::attacks::SEQUENCE;
 use crate::model::command::Command;
 use crate::model::queries::running;
@@ -73,7 +74,8 @@ fn the_partition_forks_the_chain_whatever_the_miners_luck() {
     let forks = |seed: &u64| {
         let mut tab = first_visit(*seed);
         tab.follow(3);
-        tab.view().sidebar.contains("The chain forked.")
+        let rows = tab.controller.page().attacks.unwrap().score.rows.clone();
+        rows.iter().any(|row| matches!(row.result, Finding::Forked { .. }))
     };
     assert_eq!((0..effort(3, 60)).filter(|seed| !forks(seed)).collect::<Vec<_>>(), [0; 0]);
 }

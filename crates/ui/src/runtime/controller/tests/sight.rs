@@ -46,6 +46,9 @@ impl View {
             view.actions.push(Button { label: slot.name.clone(), command: slot.command.clone() });
         }
         view.show(&(&page.notice, page.sandbox_line(), &page.sidebar, &page.attacks));
+        for row in page.attacks.iter().flat_map(|panel| &panel.score.rows) {
+            view.show(&row.result.to_string());
+        }
         if page.sandbox_line().is_some() {
             view.offer("Back to your bank", Command::Return);
         }

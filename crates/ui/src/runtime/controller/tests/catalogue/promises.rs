@@ -47,7 +47,9 @@ fn check_results(tab: &Tab, shown: &mut Map<u64, Row>) {
     for row in &tab.controller.attacks_panel(Extent::List).unwrap().score.rows {
         match row.id.map(|id| (id, shown.get(&id))) {
             Some((_, Some(earlier))) => assert_eq!(row, earlier),
-            Some((id, None)) if row.outcome != Outcome::Open => drop(shown.insert(id, row.clone())),
+            Some((id, None)) if row.outcome() != Outcome::Open => {
+                drop(shown.insert(id, row.clone()))
+            }
             _ => {}
         }
     }

@@ -149,7 +149,7 @@ fn amounts(rows: &[(impl std::fmt::Display, Balance)]) -> String {
 fn attack(row: &Row) -> String {
     let place = if row.is_elsewhere { " (in another, unsaved bank)" } else { "" };
     let sequel = if row.is_sequel { ", grey, not counted" } else { "" };
-    format!("attack ({:?}{sequel}): {} {}{place}", row.outcome, row.description, row.result)
+    format!("attack ({:?}{sequel}): {} {}{place}", row.outcome(), row.description, row.result)
 }
 
 fn offer(suggestion: &Suggestion) -> String {
