@@ -63,7 +63,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                 <p class="what">{ "Change a rule, and the page searches for a run that goes wrong." }</p>
             } else if shows_bank && page.learn.is_none() {
                 <p class="what invitation">
-                    <span class="in-full">{ introduction(page.servers) }</span>
+                    <span class="in-full">{ introduction(page.members) }</span>
                     <span class="in-short">{ "A Raft blockchain bank." }</span>
                     { " " }<b>{ "Try to break it." }</b>
                 </p>

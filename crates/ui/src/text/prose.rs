@@ -86,3 +86,9 @@ pub fn bytes(size: usize) -> String {
         _ => format!("{}.{} MB", size / 1_000_000, size / 100_000 % 10),
     }
 }
+
+/// Rounds an expected count to its first digit, since chance decides the rest: `about 4,000`.
+pub(crate) fn estimate(expected: u64) -> String {
+    let unit = 10_u64.pow(expected.max(1).ilog10());
+    format!("about {}", thousands(expected.saturating_add(unit / 2) / unit * unit))
+}

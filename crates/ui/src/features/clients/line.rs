@@ -16,8 +16,8 @@ const REPLIES: usize = 2;
 /// One line on a client's card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Line {
-    /// The balance according to a server's tampered copy of the chain.
-    Tampered(ServerId, u64),
+    /// The balance according to a server's tampered copy of the chain, which may be overdrawn.
+    Tampered(ServerId, i128),
     /// The balance before committed blocks were overwritten.
     Was(u64),
     /// The number of requests without a reply, and the newest of them.

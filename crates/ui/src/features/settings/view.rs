@@ -7,6 +7,7 @@ use super::preset::Preset;
 use super::section::Section;
 use crate::model::selection::Panel;
 use crate::model::settings::Choice;
+use crate::text::prose::estimate;
 use raftbank_bank::base::{MAX_SERVERS, Rules, Span};
 use raftbank_bank::chain::MAX_DIFFICULTY;
 use raftbank_sim::sim::{Chaos, LoadRate};
@@ -168,7 +169,7 @@ impl Draft {
         let tries = match config.difficulty {
             0 => "one try a block".to_owned(),
             bits @ 1..=MAX_DIFFICULTY => {
-                format!("about {} tries a block", thousands(1_u64 << bits))
+                format!("{} tries a block", estimate(1_u64 << bits))
             }
             _ => String::new(),
         };

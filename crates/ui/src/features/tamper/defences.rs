@@ -1,12 +1,12 @@
 //! Runs the checks that could catch a block that the user has tampered with: proof of work, parent
-//! hashes, funds, signatures, and the other servers' copies. Each is called a *defence*.
+//! hashes, funds, balances, signatures, and the other servers' copies. Each is called a *defence*.
 
 use crate::features::chain_strip::hash::{ShortHash, requirement};
 use crate::model::standing::logs::{Log, Logs};
 use crate::model::tamper::{BlockStatus, Tampering};
 use raftbank_bank::bank::{Outcome, Transaction};
 use raftbank_bank::base::{Endpoint, ServerId};
-use raftbank_bank::chain::Block;
+use raftbank_bank::chain::{Block, BlockError, verify};
 use raftbank_text::{list, plural};
 
 /// The result of one check.
@@ -54,6 +54,7 @@ pub(crate) fn all(logs: &Logs, edit: &Tampering, links: &[(Block, BlockStatus)])
     let mut defences = vec![proof_of_work(block), parent_hash(block, links)];
     if let Some(change) = Change::of(edit) {
         defences.extend(funds(logs, edit, &change));
+        defences.extend(recorded_balances(edit, block));
         defences.push(signature(logs, edit, &change));
         defences.extend(leaders_signature(logs, edit, block));
         defences.push(other_copies(logs, edit, &change));
@@ -136,6 +137,23 @@ fn funds(logs: &Logs, edit: &Tampering, change: &Change) -> Option<Defence> {
     is_overdraft.then(|| {
         defence("No overdraft", true, format!("{payer} had only {balance}, not {amount}."))
     })
+}
+
+/// Reports balances that do not follow from the payments. It needs a row only if the block gets past
+/// its proof of work, because a server checks that first.
+fn recorded_balances(edit: &Tampering, block: &Block) -> Option<Defence> {
+    let evidence = "The block’s payments no longer lead to them.";
+    misstates_balances(edit, block).then(|| defence("The recorded balances", true, evidence.into()))
+}
+
+/// Whether this is the edited block, and passes every check until its payments are executed.
+pub(super) fn misstates_balances(edit: &Tampering, block: &Block) -> bool {
+    let (parent, ledger) = &edit.before;
+    ledger.state_root() == parent.body().state_root
+        && matches!(
+            verify(parent, block, ledger),
+            Err(BlockError::StateRoot { .. } | BlockError::Outcome { .. })
+        )
 }
 
 /// Checks the signature that covers the block's hash, and so everything in it.

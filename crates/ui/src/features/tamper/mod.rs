@@ -14,13 +14,13 @@ mod tests;
 use crate::model::standing::logs::Logs;
 use crate::model::standing::repair::{REPAIR, needs_repair};
 use crate::model::tamper::{BlockStatus, Reaction, TamperCommand, Tampering};
-use crate::text::prose::number;
+use crate::text::prose::{estimate, number};
 use defences::{Change, Defence, Verdict};
 use raftbank_bank::base::{Endpoint, Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::sign::Text;
 use raftbank_sim::sim::{Action, Simulation};
-use raftbank_text::{capitalize, plural, thousands};
+use raftbank_text::{capitalize, plural};
 
 /// The view model of the panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -116,8 +116,11 @@ impl TamperPanel {
                 "Mining cannot help: no valid block moves more than the bank’s {total}."
             ));
         } else if can_mine {
-            let hashes = thousands(edit.attempts(1));
-            self.notes.push(format!("Mining block {next} again takes about {hashes} hashes."));
+            let hashes = match edit.attempts(1) {
+                1 => "one hash".to_owned(),
+                expected => format!("{} hashes", estimate(expected)),
+            };
+            self.notes.push(format!("Mining block {next} again takes {hashes}."));
         }
         if left > 1 && edit.can_mine(left) {
             let label = if left == 2 {
@@ -180,7 +183,10 @@ impl TamperPanel {
             }
             Reaction::Down => format!("{server} is down. Your edit is not on its disk."),
             Reaction::Refuses { block, reason } => {
-                format!("{server} refuses to start: {}.", failed_check(logs, block, &reason, links))
+                format!(
+                    "{server} refuses to start: {}.",
+                    failed_check(logs, edit, block, &reason, links)
+                )
             }
             Reaction::Abstains => format!("{server} starts, but {ABSTAINS}."),
             Reaction::Believes => format!("{server} starts, and believes your block {index}."),
@@ -218,7 +224,7 @@ fn forecast(
     let (server, index) = (edit.server, edit.height());
     let reaction = match edit.predicted_reaction()? {
         Reaction::Refuses { block, reason } => {
-            format!("will refuse to start: {}", failed_check(logs, *block, reason, links))
+            format!("will refuse to start: {}", failed_check(logs, edit, *block, reason, links))
         }
         Reaction::Abstains => format!("will start, but {ABSTAINS}"),
         Reaction::Believes => format!("will believe your block {index}"),
@@ -232,6 +238,7 @@ fn forecast(
 /// quoted unless the block fails a check that the panel has words for.
 fn failed_check(
     logs: &Logs,
+    edit: &Tampering,
     index: Option<Index>,
     reason: &str,
     links: &[(Block, BlockStatus)],
@@ -242,6 +249,9 @@ fn failed_check(
             format!("block {index} fails its proof of work")
         }
         Some((_, BlockStatus::ParentGone)) => format!("block {index}’s parent hash does not match"),
+        Some((block, _)) if defences::misstates_balances(edit, block) => {
+            format!("block {index}’s payments do not lead to the balances that it records")
+        }
         Some((block, BlockStatus::MinedAgain)) if lacks_leader_signature(logs, block) => {
             format!("the leader never signed your block {index}")
         }

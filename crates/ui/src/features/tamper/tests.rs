@@ -91,7 +91,7 @@ fn mining_again_beats_the_first_two_defences_only() {
           Alice’s signature: Catches. Alice signed 6, not 50.
           The leader’s signature: Catches. It signed the hash `000a86`, not `aa0a68`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
-          Mining block 3 again takes about 4,096 hashes.
+          Mining block 3 again takes about 4,000 hashes.
           If you write this to disk, S2 will refuse to start: block 3 fails its proof of work.
           [Mine again]  [Write to disk]  [Undo]  [Mine both blocks again]
         You mined block 3 again. Four defences catch the change.
@@ -100,7 +100,7 @@ fn mining_again_beats_the_first_two_defences_only() {
           Alice’s signature: Catches. Alice signed 6, not 50.
           The leader’s signature: Catches. It signed the hash `000a86`, not `00031d`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
-          Mining block 4 again takes about 4,096 hashes.
+          Mining block 4 again takes about 4,000 hashes.
           If you write this to disk, S2 will refuse to start: the leader never signed your block 3.
           [Mine again]  [Write to disk]  [Undo]
         You mined blocks 3 and 4 again. Three defences catch the change.
@@ -237,10 +237,10 @@ fn every_forecast_comes_true() {
         servers=3, block 2, 3 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
         servers=3, block 4, 0 mined: If you write this to disk, S1 will refuse to start: block 4 fails its proof of work.
         servers=3, block 4, 1 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=1 difficulty=0, block 2, 0 mined: If you write this to disk, S1 will refuse to start: in block 2, it leads to the state db0312d3, but says that it leads to 60241ee6.
+        servers=1 difficulty=0, block 2, 0 mined: If you write this to disk, S1 will refuse to start: block 2’s payments do not lead to the balances that it records.
         servers=1 difficulty=0, block 2, 1 mined: If you write this to disk, S1 will refuse to start: block 3’s parent hash does not match.
         servers=1 difficulty=0, block 2, 3 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=1 difficulty=0, block 4, 0 mined: If you write this to disk, S1 will refuse to start: in block 4, it leads to the state f51ee6db, but says that it leads to 56a76df6.
+        servers=1 difficulty=0, block 4, 0 mined: If you write this to disk, S1 will refuse to start: block 4’s payments do not lead to the balances that it records.
         servers=1 difficulty=0, block 4, 1 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
     "#]].assert_eq(&seen.concat());
 }
@@ -268,4 +268,28 @@ fn only_blocks_with_payments_can_be_changed() {
     let server = ServerId::new(1).unwrap();
     let begin = |index| Tampering::begin(bank.shown().world(), server, Index(index));
     assert_eq!([0, 1, 2, 99].map(|index| begin(index).is_some()), [false, false, true, false]);
+}
+
+#[test]
+fn the_cards_show_what_an_overdrawn_copy_claims() {
+    let bank = bank_with("servers=3");
+    let copy = edit(&bank, 2, 2, "200").differences(&Logs::of(bank.shown().world())).unwrap();
+    let claims = copy.balances.iter().map(|(client, balance)| format!("{client} {balance}"));
+    assert_eq!(Vec::from_iter(claims), ["Alice -113", "Bob 313"]);
+}
+
+#[test]
+fn without_proof_of_work_the_server_names_a_listed_defence() {
+    let bank = bank_with("servers=3 difficulty=0");
+    expect![[r#"
+        You changed 7 to 8, and block 4 has another hash. Two defences catch the change.
+          Proof of work: Absent. At difficulty 0, any hash will do.
+          Parent hash: Passed. No block follows block 4 yet.
+          The recorded balances: Catches. The block’s payments no longer lead to them.
+          Alice’s signature: Absent. Signatures are off in this bank.
+          The other servers’ copies: Catches. S1 and S3 still have 7.
+          Mining block 4 again takes one hash.
+          If you write this to disk, S2 will refuse to start: block 4’s payments do not lead to the balances that it records.
+          [Mine again]  [Write to disk]  [Undo]
+    "#]].assert_eq(&text(&bank, &mut edit(&bank, 2, 4, "8")));
 }

@@ -58,6 +58,7 @@ fn style(state: RowState) -> (&'static str, &'static str, Option<Icon>) {
         RowState::Current => ("is-current", "waiting for", None),
         RowState::Later => ("is-later", "not yet", None),
         RowState::Retry => ("is-detour", "detour", Some(Icon::Retry)),
+        RowState::Stalled => ("is-detour is-stalled", "not committed yet", None),
         RowState::DeadEnd => ("is-detour", "not committed", Some(Icon::Dash)),
         RowState::Failed => ("is-failed", "failed", Some(Icon::Dash)),
     }

@@ -61,6 +61,8 @@ pub(crate) enum RowState {
     Later,
     /// The client sent the request again.
     Retry,
+    /// A block that no leader can commit now, but that nothing has replaced yet.
+    Stalled,
     /// A block or an attempt that led nowhere.
     DeadEnd,
     /// A refusal, or a payment that was made twice.
@@ -89,7 +91,7 @@ impl Tracker {
             title: title(id, progress.request.operation),
             status,
             tone,
-            rows: rows::of(&progress, &|| locate(simulation, id)),
+            rows: rows::of(simulation.world(), &progress, &|| locate(simulation, id)),
             // With a rule switched off, a late copy of the request may be carried out again.
             is_final: progress.reply.is_some()
                 && is_settled
@@ -170,7 +172,7 @@ impl Tracker {
             RowState::Done => (0, position),
             RowState::Later => (1, rows.len() - position),
             RowState::Retry if Some(position) == last_retry => (4, position),
-            RowState::Retry | RowState::DeadEnd => (2, position),
+            RowState::Retry | RowState::Stalled | RowState::DeadEnd => (2, position),
             RowState::Current | RowState::Failed => (4, position),
         };
         let rank = |position: usize| {

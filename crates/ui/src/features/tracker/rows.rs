@@ -9,6 +9,8 @@ use crate::model::workspace::requests::CHECK_BALANCE;
 use crate::text::prose::holders;
 use raftbank_bank::bank::{Operation, Outcome, Verdict};
 use raftbank_bank::base::{ClientId, Index, ServerId};
+use raftbank_sim::sim::World;
+use raftbank_sim::sim::view::is_superseded;
 use raftbank_text::thousands;
 use raftbank_view::Tally;
 use raftbank_why::{BlockFate, Milestone, MinedBlock, RequestProgress, Stage};
@@ -60,8 +62,13 @@ pub(crate) fn times_paid(progress: &RequestProgress) -> usize {
 }
 
 /// Builds a request's rows. `locate` finds a pending request that no leader is mining or replicating.
-pub(crate) fn of(progress: &RequestProgress, locate: &dyn Fn() -> Stage) -> Vec<Row> {
+pub(crate) fn of(
+    world: &World,
+    progress: &RequestProgress,
+    locate: &dyn Fn() -> Stage,
+) -> Vec<Row> {
     let mut builder = Builder {
+        world,
         progress,
         locate,
         rows: Vec::new(),
@@ -76,7 +83,8 @@ pub(crate) fn of(progress: &RequestProgress, locate: &dyn Fn() -> Stage) -> Vec<
     progress.milestones.iter().for_each(|(_, milestone)| builder.add(milestone));
     builder.finish();
     let mut rows = builder.rows;
-    let is_detour = |row: &Row| matches!(row.state, RowState::Retry | RowState::DeadEnd);
+    let is_detour =
+        |row: &Row| matches!(row.state, RowState::Retry | RowState::Stalled | RowState::DeadEnd);
     // The oldest detour goes first. Without one, the second row goes, so that the first stays.
     while rows.len() > ROWS_MAX {
         rows.remove(rows.iter().position(is_detour).unwrap_or(1));
@@ -85,6 +93,7 @@ pub(crate) fn of(progress: &RequestProgress, locate: &dyn Fn() -> Stage) -> Vec<
 }
 
 struct Builder<'a> {
+    world: &'a World,
     progress: &'a RequestProgress,
     locate: &'a dyn Fn() -> Stage,
     rows: Vec<Row>,
@@ -116,7 +125,7 @@ impl Builder<'_> {
                 self.busy_row = Some(self.rows.len() - 1);
             }
             Milestone::Mined(mined) => {
-                self.rows.push(naming_block(mined_row(mined)));
+                self.rows.push(naming_block(mined_row(self.world, mined)));
                 self.majority_row = None;
             }
             Milestone::Stored { copies: Some(copies), .. } if copies.is_quorum() => {
@@ -164,7 +173,7 @@ impl Builder<'_> {
 
     fn add_majority(&mut self, copies: &Tally) {
         let position = self.majority_row.unwrap_or(self.rows.len());
-        self.rows.insert(position, row(RowState::Done, replicated(copies)));
+        self.rows.insert(position, row(RowState::Done, replicated(self.world, copies)));
     }
 
     /// Adds the steps that have not happened yet, and the reply.
@@ -233,7 +242,9 @@ impl Builder<'_> {
 fn whereabouts(stage: Stage, client: ClientId) -> Option<Row> {
     let at = |server: ServerId, text: &str| noted(RowState::Current, text, format!("at {server}"));
     Some(match stage {
-        Stage::Nowhere => row(RowState::Current, format!("Request lost. {client} will ask again")),
+        Stage::Nowhere => {
+            row(RowState::Current, format!("Lost or ignored. {client} will ask again"))
+        }
         Stage::OnItsWay(server) => row(RowState::Current, format!("On its way to {server}")),
         Stage::Held(server) => at(server, "Waiting for a leader"),
         Stage::InLine(server) => at(server, "Waiting to be mined"),
@@ -246,10 +257,13 @@ fn whereabouts(stage: Stage, client: ClientId) -> Option<Row> {
     })
 }
 
-/// Returns a mined block's row: a finished step, or a dead end if the block is stranded or gone.
-fn mined_row(mined: &MinedBlock) -> Row {
+/// Returns a mined block's row: a finished step, unless the block is stranded or gone.
+fn mined_row(world: &World, mined: &MinedBlock) -> Row {
     let text = format!("Mined into block {}", mined.block.height());
     let note = match &mined.fate {
+        BlockFate::Stranded(servers) if !is_superseded(world, &mined.block) => {
+            return noted(RowState::Stalled, text, holders(servers));
+        }
         BlockFate::Stranded(servers) => holders(servers),
         BlockFate::Overwritten => "overwritten".to_owned(),
         BlockFate::Lost => "lost".to_owned(),
@@ -260,10 +274,12 @@ fn mined_row(mined: &MinedBlock) -> Row {
 }
 
 /// Words the step of reaching a quorum, with its size unless it takes two majorities.
-fn replicated(copies: &Tally) -> String {
+fn replicated(world: &World, copies: &Tally) -> String {
+    let noun =
+        if copies.members.voters().len() == world.nodes().count() { "server" } else { "voter" };
     match copies.shares()[..] {
-        [share] if share.voters == 1 => "Stored on the only server".to_owned(),
-        [share] => format!("Replicated to {} of {} servers", share.needed, share.voters),
+        [share] if share.voters == 1 => format!("Stored on the only {noun}"),
+        [share] => format!("Replicated to {} of {} {noun}s", share.needed, share.voters),
         _ => REPLICATED.to_owned(),
     }
 }

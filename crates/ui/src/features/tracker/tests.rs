@@ -80,7 +80,7 @@ fn detours_add_rows() {
     expect![[r#"
         Alice pays Bob 10: pending
           Done: Sent to S2
-          DeadEnd: Mined into block 2  only on S2
+          Stalled: Mined into block 2  only on S2
           Current: Not committed. Alice will ask again
           Later: Replicated to a majority
           Later: Committed
@@ -155,7 +155,7 @@ fn a_past_payment_counts_the_voters_of_its_time() {
          Alice: transfer Bob 10 via S2; run until quiet; members S1-S2-S3; run 2s",
     );
     assert!(
-        text(&Follower::default().updated(&bank)).contains("Done: Replicated to 3 of 5 servers")
+        text(&Follower::default().updated(&bank)).contains("Done: Replicated to 3 of 5 voters")
     );
 }
 
@@ -190,7 +190,7 @@ fn a_phone_keeps_the_detours_and_the_current_step() {
         Follower::default().updated(&play(&format!("{STRANDED}; run until Alice retries")));
     let rows = tracker.rows.iter().zip(tracker.ranks()).filter(|(_, rank)| *rank < 4);
     let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
-    assert_eq!(states, ["DeadEnd", "Retry", "Current", "Later"]);
+    assert_eq!(states, ["Stalled", "Retry", "Current", "Later"]);
 }
 
 #[test]

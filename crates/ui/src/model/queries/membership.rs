@@ -69,7 +69,9 @@ pub(crate) fn member_lines(members: &Membership) -> Vec<String> {
     let mut lines = if members.is_joint() {
         vec![named("old", members.outgoing()), named("new", members.voters())]
     } else {
-        vec![named("members", members.voters())]
+        // Learners are members too.
+        let name = if members.learners().is_empty() { "members" } else { "voters" };
+        vec![named(name, members.voters())]
     };
     let learners = members.learners();
     if !learners.is_empty() {

@@ -160,7 +160,7 @@ pub(super) fn is_on_other_chain(server: &Server, other: &Server) -> bool {
 }
 
 /// Lists the payments of a block that moved money.
-pub(super) fn paid(block: &Block) -> impl Iterator<Item = &Transaction> {
+pub(crate) fn paid(block: &Block) -> impl Iterator<Item = &Transaction> {
     block.receipts().filter(|(_, outcome)| *outcome == Outcome::Applied).map(|(payment, _)| payment)
 }
 

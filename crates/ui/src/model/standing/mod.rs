@@ -38,7 +38,7 @@ pub(crate) mod repair;
 mod tests;
 
 pub(crate) use awaited::Awaited;
-pub(crate) use chain::{BankChain, can_extend, is_paid_in, newest_committed};
+pub(crate) use chain::{BankChain, can_extend, is_paid_in, newest_committed, paid};
 pub(crate) use headline::{Absence, Claim, Headline, Spoiled};
 pub(crate) use leader::{Contacts, Needs, leader, leader_in};
 pub(crate) use money::{Loss, LossKind, Promise, violation_about_money};

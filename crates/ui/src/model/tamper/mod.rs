@@ -12,9 +12,10 @@ mod forecast;
 pub(crate) use forecast::Reaction;
 
 use crate::model::standing::logs::{Log, Logs};
+use crate::model::standing::paid;
 use crate::text::input;
 use raftbank_bank::bank::{Ledger, Transaction};
-use raftbank_bank::base::{ClientId, Index, ServerId};
+use raftbank_bank::base::{AccountId, ClientId, Index, Map, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::chain::forge::{self, Forgery};
 use raftbank_bank::disk::Disk;
@@ -81,7 +82,7 @@ pub struct TamperedCopy {
     /// The blocks that were changed, or no longer fit their parent.
     pub(crate) blocks: Vec<Index>,
     /// The balances according to the copy, for the clients whose real balance is another.
-    pub(crate) balances: Vec<(ClientId, u64)>,
+    pub(crate) balances: Vec<(ClientId, i128)>,
 }
 
 /// The status of a block in the edited chain.
@@ -229,17 +230,13 @@ impl Tampering {
         let links = self.links(logs);
         links.first()?;
 
-        // Execute both versions from the ledger before the edited block. Only that block differs.
-        let mut forged = self.ledger_before().clone();
-        let mut real = self.ledger_before().clone();
-        for (block, _) in &links {
-            execute(&mut forged, block);
-            let is_edited = block.height() == self.height();
-            execute(&mut real, if is_edited { &self.original } else { block });
-        }
+        // Only the edited block differs between the two versions.
+        let blocks = || links.iter().map(|(block, _)| block);
+        let forged = self.claimed_balances(blocks());
+        let real = self.claimed_balances([&self.original].into_iter().chain(blocks().skip(1)));
         let balance = |client: ClientId| {
-            let claimed = forged.balance(client.account())?;
-            (Some(claimed) != real.balance(client.account())).then_some((client, claimed))
+            let claimed = forged.get(&client.account())?;
+            (Some(claimed) != real.get(&client.account())).then_some((client, *claimed))
         };
         let is_marked = |status| !matches!(status, BlockStatus::Fits | BlockStatus::After(_));
         let marked = links.iter().filter(|(_, status)| is_marked(*status));
@@ -248,6 +245,22 @@ impl Tampering {
             blocks: marked.map(|(block, _)| block.height()).collect(),
             balances: logs.world.clients().filter_map(|client| balance(client.id())).collect(),
         })
+    }
+
+    /// Adds up the payments that these blocks record as made, from the edited block on. A forged
+    /// amount may overdraw an account, whose balance is then negative.
+    pub(crate) fn claimed_balances<'a>(
+        &self,
+        blocks: impl Iterator<Item = &'a Block>,
+    ) -> Map<AccountId, i128> {
+        let before = self.ledger_before().balances().iter();
+        let mut balances: Map<_, _> = before.map(|(id, held)| (*id, i128::from(*held))).collect();
+        for payment in blocks.flat_map(paid) {
+            let amount = i128::from(payment.amount);
+            *balances.entry(payment.from()).or_default() -= amount;
+            *balances.entry(payment.to).or_default() += amount;
+        }
+        balances
     }
 
     /// Returns the expected number of hashes needed to mine this many blocks.

@@ -21,6 +21,7 @@ use crate::features::timeline::clock_note::ClockNote;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
 use crate::model::selection::UiState;
+use crate::model::standing::members;
 use crate::platform::address::{Display, Tool};
 use raftbank_bank::base::{Rules, Time};
 use std::rc::Rc;
@@ -49,8 +50,8 @@ pub(crate) struct PageModel {
     pub settings: Rc<SettingsSummary>,
     pub narration: Rc<Narration>,
     pub marking: Option<Marking>,
-    /// The number of servers.
-    pub servers: usize,
+    /// The number of members, which are the servers that get the chain.
+    pub members: usize,
     pub rules_off: usize,
     pub tracker: Rc<Tracker>,
     /// *Your attacks*, while the sidebar shows it.
@@ -155,7 +156,7 @@ impl Controller {
             clock_note: self.clock_note(),
             status: self.session.status(),
             settings: Rc::new(SettingsSummary::of(world, self.session.undo_message())),
-            servers: world.nodes().count(),
+            members: members(world).all().count(),
             rules_off: rules::missing(world.config().rules).count(),
             tracker: self.screen.follower.tracker(self.simulation()),
             sandbox: run.kind.sandbox().map(|sandbox| sandbox.title(world).into()),

@@ -90,7 +90,7 @@ fn facts(simulation: &Simulation, server: &Server) -> Vec<Fact> {
         Some(won) => vec![since("Leads since", won, format!("in term {term}"))],
         None => {
             let heard = last_contact(trace, server);
-            let heard = heard.map(|(from, at)| since("Last heard", at, format!("from {from}")));
+            let heard = heard.map(|(from, at)| since("Last heard at", at, format!("from {from}")));
             heard.into_iter().chain([fact("Term", term.to_string())]).collect()
         }
     };
@@ -258,8 +258,9 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
         let about = "the same run again, in which lies can be proved";
         return vec![TrickChoice { name, about, is_told: false, does: commands }];
     }
-    // Close the inspector, so that the lie's effect is visible in the sidebar.
-    let lie = |trick| vec![Command::Act(Action::Lie { server, trick }), Command::Select(None)];
+    // Close the inspector, so that the lie's effect is visible in the sidebar. That comes first,
+    // because a command after the lie would decline the question about a backup.
+    let lie = |trick| vec![Command::Select(None), Command::Act(Action::Lie { server, trick })];
     let choice = |trick: Trick| {
         let (name, about) = name_and_effect(trick);
         TrickChoice { name, about, is_told: node.tricks().contains(&trick), does: lie(Some(trick)) }

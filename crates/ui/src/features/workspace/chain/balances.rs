@@ -2,7 +2,7 @@
 
 use crate::model::standing::logs::Logs;
 use crate::model::standing::main_chain::MainChain;
-use crate::model::tamper::{Tampering, execute};
+use crate::model::tamper::Tampering;
 use raftbank_bank::bank::Outcome;
 use raftbank_bank::base::{AccountId, Index, Map};
 use raftbank_bank::chain::Block;
@@ -19,7 +19,7 @@ pub struct Balances {
 pub struct Row {
     /// The row's heading, such as `On S5's disk`.
     pub name: String,
-    /// Each balance, and whether it differs from the agreed one.
+    /// Each balance, and whether it differs from the agreed one. There are none if one is negative.
     pub balances: Vec<(u64, bool)>,
     pub total: u64,
 }
@@ -38,8 +38,13 @@ pub fn after(
     };
     let name = if index <= committed { "Agreed" } else { "If committed" };
     let edited = edit.and_then(|edit| {
-        let balances = edited_after(logs, edit, index)?;
-        Some(row(format!("On {}’s disk", edit.server), &balances, &agreed))
+        let name = format!("On {}’s disk", edit.server);
+        let claimed = edited_after(logs, edit, index)?.into_iter();
+        let valid = claimed.map(|(account, held)| Some((account, u64::try_from(held).ok()?)));
+        Some(match valid.collect() {
+            Some(balances) => row(name, &balances, &agreed),
+            None => Row { name, balances: Vec::new(), total: edit.ledger_before().total() },
+        })
     });
     Balances {
         height: index.0,
@@ -83,14 +88,11 @@ fn apply_payments(balances: &mut Map<AccountId, u64>, block: &Block, revert: boo
 }
 
 /// Computes the balances on the edited disk, or `None` for a block before the edited one.
-fn edited_after(logs: &Logs, edit: &Tampering, index: Index) -> Option<Map<AccountId, u64>> {
+fn edited_after(logs: &Logs, edit: &Tampering, index: Index) -> Option<Map<AccountId, i128>> {
     if index < edit.height() {
         return None;
     }
-    // Start from the ledger just before the edited block, and execute the disk's blocks from there.
-    let mut ledger = edit.ledger_before().clone();
     let links = edit.links(logs);
     let blocks = links.iter().map(|(block, _)| block).filter(|block| block.height() <= index);
-    blocks.for_each(|block| execute(&mut ledger, block));
-    Some(ledger.balances().clone())
+    Some(edit.claimed_balances(blocks))
 }

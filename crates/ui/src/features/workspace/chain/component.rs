@@ -109,6 +109,9 @@ fn balances(balances: &Balances) -> Html {
                             <tr>
                                 <th scope="row">{ &row.name }</th>
                                 <>{ for row.balances.iter().map(cell) }</>
+                                if row.balances.is_empty() {
+                                    <td colspan={balances.accounts.len().to_string()}>{ "an account is overdrawn" }</td>
+                                }
                                 <td>{ row.total }</td>
                             </tr>
                         }) }

@@ -21,6 +21,9 @@ const REFUSAL_GAP: f64 = 12.0;
 
 const GAP: f64 = 31.0;
 
+/// Most distance in pixels between two bars.
+const BAR_GAP: f64 = 1.0;
+
 /// Heights in pixels of a chart's title, its time labels, and its plot at the least.
 const TITLE_HEIGHT: f64 = 30.0;
 const TIME_LABELS_HEIGHT: f64 = 30.0;
@@ -71,10 +74,11 @@ impl TimeView for Charts {
             let subtitle_x = left + title.width() + 6.0;
             drawing.write(title);
             let label = Label::new(subtitle_x, top + 14.0, chart.about, Colour::FAINT);
-            if subtitle_x + label.width() + VALUE_WIDTH <= left + width {
+            let value = Label::name(left + width, top + 14.0, chart.words_at(time));
+            if subtitle_x + label.width() + VALUE_WIDTH.max(value.width() + 6.0) <= left + width {
                 drawing.write(label);
             }
-            drawing.write(Label::name(left + width, top + 14.0, chart.words_at(time)));
+            drawing.write(value);
             let plot = Plot {
                 window: self.axis.window,
                 left: left + Y_AXIS_WIDTH,
@@ -120,6 +124,7 @@ impl Charts {
                 let line = corners.into_iter().map(|(at, level)| (plot.x(at), y(level)));
                 drawing.path(Style::line(Colour::INK, 2.0)).through(line);
             }
+            None if chart.is_count() => draw_bars(drawing, plot, &chart.points, &y),
             None => draw_curve(drawing, plot, &chart.points, &y),
         }
         draw_refusals(drawing, plot, &chart.refusals);
@@ -128,6 +133,18 @@ impl Charts {
             drawing.path(style).line((x, plot.top - 4.0), (x, plot.bottom + 8.0));
         }
         drawing.plots.push(*plot);
+    }
+}
+
+/// Draws a bar over each interval in which something was counted.
+fn draw_bars(drawing: &mut Drawing, plot: &Plot, points: &[Point], y: &dyn Fn(f64) -> f64) {
+    for point in points {
+        let (left, right) = (plot.x(point.from).max(plot.left), plot.x(point.to).min(plot.right));
+        if let Some(value) = point.value.filter(|value| *value > 0.0 && left < right) {
+            let (right, top) = (right - BAR_GAP.min((right - left) / 4.0), y(value));
+            let corners = [(left, plot.bottom), (left, top), (right, top), (right, plot.bottom)];
+            drawing.path(Style::fill(Colour::INK)).through(corners);
+        }
     }
 }
 

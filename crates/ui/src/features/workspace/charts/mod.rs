@@ -16,6 +16,8 @@ use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::metrics::Bucket;
+use raftbank_text::count;
+use raftbank_why::took;
 
 /// View model of the Charts view.
 #[derive(Clone, Debug, Default)]
@@ -30,7 +32,7 @@ pub struct Charts {
 #[derive(Clone, Debug, Default)]
 pub struct Chart {
     pub title: &'static str,
-    /// The subtitle, such as `payments per second`.
+    /// The subtitle, such as `pending requests`.
     pub about: &'static str,
     /// Suffix of the values, such as ` ms`.
     pub unit: &'static str,
@@ -92,10 +94,23 @@ impl Chart {
 
     /// Returns the exact value at `time` if it is known, and else that of the interval around it.
     pub fn at(&self, time: Time) -> Option<f64> {
-        self.exactly_at(time).or_else(|| {
-            let next = self.points.partition_point(|point| point.from <= time);
-            self.points.get(next.checked_sub(1)?).filter(|point| time <= point.to)?.value
-        })
+        self.exactly_at(time).or_else(|| self.point_at(time)?.value)
+    }
+
+    fn point_at(&self, time: Time) -> Option<&Point> {
+        let next = self.points.partition_point(|point| point.from <= time);
+        self.points.get(next.checked_sub(1)?).filter(|point| time <= point.to)
+    }
+
+    /// Whether a point counts the events of its interval. As a rate, one payment would read as several.
+    fn is_count(&self) -> bool {
+        self.metric() == Some(Metric::Committed)
+    }
+
+    /// Names the length of the interval around `time` if that is what a value refers to: ` in 400 ms`.
+    fn interval_at(&self, time: Time) -> String {
+        let point = self.point_at(time).filter(|_| self.is_count());
+        point.map(|point| format!(" in {}", took(point.to.since(point.from)))).unwrap_or_default()
     }
 
     fn exactly_at(&self, time: Time) -> Option<f64> {
@@ -107,16 +122,20 @@ impl Chart {
     pub fn words_at(&self, time: Time) -> String {
         let Some(value) = self.at(time) else { return "–".to_owned() };
         let is_bound = self.is_peak && value > 0.0 && self.exactly_at(time).is_none();
-        format!("{}{}{}", if is_bound { "≤ " } else { "" }, value.round(), self.unit)
+        let bound = if is_bound { "≤ " } else { "" };
+        format!("{bound}{}{}{}", value.round(), self.unit, self.interval_at(time))
     }
 
-    /// Formats the value at `time` as a phrase, such as `18 payments per second`.
+    /// Formats the value at `time` as a phrase, such as `9 payments in 400 ms`.
     pub fn fact_at(&self, time: Time) -> String {
         match self.at(time) {
             None => "no data".to_owned(),
             // These titles already say what is measured.
             Some(_) if matches!(self.metric(), Some(Metric::Latency | Metric::Disk)) => {
                 self.words_at(time)
+            }
+            Some(value) if self.is_count() => {
+                format!("{}{}", count(value as usize, "payment"), self.interval_at(time))
             }
             Some(_) => format!("{} {}", self.words_at(time), self.about),
         }
@@ -160,9 +179,7 @@ pub fn charts(branches: &Branches, state: &UiState) -> Charts {
         }),
         Chart {
             refusals: refusals.collect(),
-            ..chart(Metric::Committed, "payments per second", "", &|step| {
-                step.rate(step.bucket.committed)
-            })
+            ..chart(Metric::Committed, "payments", "", &|step| Some(step.bucket.committed.into()))
         },
         Chart {
             is_peak: true,

@@ -29,7 +29,13 @@ fn alices_balance(tab: &Tab) -> u64 {
 fn next_alone_shows_everything_in_three_minutes_at_auto_speed() {
     let sights: [&[&str]; 9] = [
         &["status: \"paid\""],
-        &["Request lost", "asks for votes", "won a majority", "Sent again", "Bob was paid once."],
+        &[
+            "Lost or ignored",
+            "asks for votes",
+            "won a majority",
+            "Sent again",
+            "Bob was paid once.",
+        ],
         &["The chain forked."],
         &["Watch the dashed block", "The leader replaced block"],
         &["The bank has stopped", "3 payments were recovered"],
