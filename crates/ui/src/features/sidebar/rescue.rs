@@ -7,7 +7,7 @@ use crate::widgets::Icon;
 use raftbank_text::sentence;
 
 /// The position by which [`Command::Dismiss`] names this notice. No banner has it.
-const POSITION: usize = usize::MAX;
+pub(crate) const POSITION: usize = usize::MAX;
 
 /// Says that the copy is in the list of banks, under this name.
 pub(crate) fn listed(name: &str) -> Notice {
@@ -29,12 +29,6 @@ pub(crate) fn postponed(why: &str) -> Notice {
         sentence(why),
         Suggestion::new(Icon::Restart, "Reload", "to try again", Command::Reload),
     )
-}
-
-/// Returns whether a command ends the notice. Opening the list does, because the user may rename or
-/// delete the copy there.
-pub(crate) fn is_ended_by(command: &Command) -> bool {
-    matches!(command, Command::Dismiss(POSITION) | Command::Show(Some(Panel::Banks)))
 }
 
 fn notice(headline: &str, explanation: String, suggestion: Suggestion) -> Notice {

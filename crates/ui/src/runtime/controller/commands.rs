@@ -3,17 +3,16 @@
 //! One match lists every command, so a command without a handler does not compile. The few that
 //! need a browser go back to the driver as a [`BrowserRequest`].
 
+use super::room::Room;
 use super::{Controller, Effect};
 use crate::features::lesson::player::PlaybackRequest;
-use crate::features::sidebar::rescue;
 use crate::features::timeline::Speed;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::{Tab, WorkspaceCommand};
-use crate::model::command::{Command, CompareCommand, Download, LessonCommand, SearchCommand};
+use crate::model::command::{Command, Download, LessonCommand, SearchCommand};
 use crate::model::hand_in::Delivery;
 use crate::model::selection::Panel;
 use crate::model::share_options::ShareEdit;
-use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::Query;
 use crate::platform::address::{CHANGE, GRADE, RACE, Tool};
@@ -53,23 +52,12 @@ impl Controller {
         // First close whatever would hide the command's result. `Return` needs to know afterwards
         // whether that was the race, the tool that simulates a double-spend attack.
         let was_racing = matches!(self.navigation.tool, Some(Tool::Race(_)));
-        if is_passive(&command) {
-            return self.route(command, was_racing);
+        if let Some(room) = Room::for_command(&command) {
+            self.make_room(room, &command);
+            if self.waits_for_backup(&command) {
+                return Sequel::Refresh;
+            }
         }
-        // A gesture in the diagram has taken effect before its command arrives, so any notice is its own.
-        if !matches!(command, Command::Stage(_)) {
-            self.screen.notice = None;
-            self.homework.is_reminding = false;
-        }
-        self.screen.narrator.rescue.take_if(|_| rescue::is_ended_by(&command));
-        self.prepare_for(&command);
-        self.close_server_menu_for(&command);
-        self.uncover_sheet(&command);
-        self.uncover_cluster(&command);
-        if self.waits_for_backup(&command) {
-            return Sequel::Refresh;
-        }
-
         self.route(command, was_racing)
     }
 
@@ -229,19 +217,4 @@ impl Controller {
         self.seek_to_event(event);
         self.effects.push_back(Effect::ScrollToCluster);
     }
-}
-
-/// Whether a command comes from the browser and not from the visitor, so that nothing has to make
-/// room for it. On a phone, showing a notice itself resizes the diagram.
-fn is_passive(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::Pane(_)
-            | Command::Resized
-            | Command::Compare(CompareCommand::Resize(_))
-            | Command::Strip(StripCommand::Resize(..))
-            | Command::Dock(WorkspaceCommand::Resize(..))
-            | Command::OfferNewVersion
-            | Command::Leave
-    )
 }

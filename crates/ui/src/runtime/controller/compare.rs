@@ -16,7 +16,7 @@ use crate::features::race::watch::Watch;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::{Command, CompareCommand};
+use crate::model::command::CompareCommand;
 use crate::model::selection::ViewState;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
@@ -115,21 +115,6 @@ impl Controller {
         self.run_until(from, f64::INFINITY);
         self.session.run.pauses_at = Some(next.stop);
         self.play(from < next.stop);
-    }
-
-    /// Ends Compare if a command needs the Raft cluster's own views. The run stays open.
-    pub(super) fn uncover_cluster(&mut self, command: &Command) {
-        let needs_cluster = matches!(
-            command,
-            Command::Work(true)
-                | Command::Dock(_)
-                | Command::SearchLog(_)
-                | Command::Search(_)
-                | Command::Display(Display::Lecture)
-        );
-        if needs_cluster {
-            self.end_compare();
-        }
     }
 
     /// Opens the comparison that an address names: of a prepared run, or of the user's own bank.

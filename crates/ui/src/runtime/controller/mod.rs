@@ -42,6 +42,7 @@ mod platform;
 mod playback;
 mod press;
 mod reload;
+mod room;
 mod screen;
 mod script;
 mod search;

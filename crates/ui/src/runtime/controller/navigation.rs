@@ -4,7 +4,6 @@
 use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::Command;
 use crate::model::selection::Panel;
 use crate::model::tool::LabStart;
 use crate::platform::address::{self, Tool};
@@ -60,32 +59,6 @@ impl Controller {
     pub(super) fn open_lab(&mut self, exercise: Option<Rc<str>>) {
         let exercise = exercise.or_else(|| self.navigation.exercise.clone());
         self.show_tool(Some(Tool::Lab(exercise.unwrap_or_else(|| address::LAB.into()))));
-    }
-
-    /// Closes the open tool if a command concerns the bank. A command that opens a run also gets a
-    /// history entry for it.
-    pub(super) fn prepare_for(&mut self, command: &Command) {
-        if matches!(command, Command::Lesson(_) | Command::Scenario(_) | Command::Import(_)) {
-            self.session.expect_import();
-        }
-        // These commands do not concern the bank. Share stays only with the tools that have their
-        // own link.
-        let stays = match command {
-            Command::Show(None | Some(Panel::Menu))
-            | Command::Lab(_)
-            | Command::Change(_)
-            | Command::OwnRaft
-            | Command::Race(_)
-            | Command::AddressChanged
-            | Command::Print(_) => true,
-            Command::Show(Some(Panel::Share)) => {
-                matches!(self.navigation.tool, Some(Tool::Lab(_) | Tool::Change(_)))
-            }
-            _ => false,
-        };
-        if !stays && self.navigation.tool.is_some() {
-            self.show_tool(None);
-        }
     }
 
     /// Starts a cluster from the lab's logs.

@@ -11,10 +11,8 @@ use crate::features::settings::draft::Draft;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::receipt;
 use crate::features::tracker::Follower;
-use crate::model::command::Command;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::{Selection, UiState};
-use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use raftbank_sim::trace::EventId;
@@ -126,18 +124,9 @@ impl Controller {
         self.screen.state.form == ScreenSize::Narrow && self.screen.display == Display::Page
     }
 
-    /// Closes the open client card if it would cover what a command shows in the sidebar of a
-    /// phone.
-    pub(super) fn uncover_sheet(&mut self, command: &Command) {
-        let uses_sheet = matches!(
-            command,
-            Command::Select(Some(_))
-                | Command::Show(Some(_))
-                | Command::Why(Some(_))
-                | Command::Work(true)
-                | Command::Tamper(TamperCommand::Begin(..))
-        );
-        if uses_sheet && self.is_phone() {
+    /// Closes the open client card on a phone, where it covers the sidebar.
+    pub(super) fn uncover_sheet(&mut self) {
+        if self.is_phone() {
             self.screen.state.look.paying = None;
         }
     }

@@ -59,18 +59,14 @@ impl Controller {
             && state.look.panel.is_none()
             && state.tampering.is_none();
         if is_inspecting || !menu.has_actions() {
-            let selection = Some(Selection::Server(server));
-            self.uncover_sheet(&Command::Select(selection));
-            self.select(selection);
+            self.uncover_sheet();
+            self.select(Some(Selection::Server(server)));
         }
         self.screen.server_menu = menu.has_actions().then_some(menu);
     }
 
-    /// Closes the menu before a command, unless that is a key which may refer to it.
+    /// Closes the menu before a command.
     pub(super) fn close_server_menu_for(&mut self, command: &Command) {
-        if matches!(command, Command::Press(..)) {
-            return;
-        }
         // A panel would hide the result of the menu's own command.
         if self
             .shown_server_menu()
