@@ -224,7 +224,7 @@ fn no_majority(
     }));
     let text = match running {
         [] => "no voter is up and running.",
-        _ => "no server reaches a majority.",
+        _ => "no server can get answers from a majority.",
     };
     (text.to_owned(), reasons)
 }

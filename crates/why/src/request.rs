@@ -173,7 +173,7 @@ fn answered(
         Verdict::Balance { .. } if !context.is_on(Rule::ReadConfirmation) => None,
         Verdict::Refused { height, refusal } => Some(refused_at(context, *height, *refusal)),
         Verdict::Balance { .. } => Some(Reason::new(
-            "Before it was read, a majority confirmed the leader (dissertation §6.4).",
+            "Before it was read, a majority confirmed the leader (Ongaro's dissertation, §6.4).",
         )),
         Verdict::Invalid { .. } => {
             Some(Reason::new("It could never be valid, so the first server refused it at once."))

@@ -208,7 +208,7 @@ fn why_is_asked_at_the_end_of_a_run() {
     for expected in [
         "\nS3 vote S2?\nS2 has no reply from S3",
         "the link is cut, since `cut S2 -> S3`",
-        "\nno leader?\nThere is no leader: no server reaches a majority.",
+        "\nno leader?\nThere is no leader: no server can get answers from a majority.",
         "try: Restart S1.",
     ] {
         assert!(printed.contains(expected), "{expected}: {printed}");

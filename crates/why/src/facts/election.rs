@@ -334,11 +334,12 @@ fn denied(denial: Denial, candidate: ServerId, request: &RequestVote, timeout: S
             format!("it was in term {term} already, and {candidate} in term {asked}")
         }
         Denial::Leads(_) => {
-            "it was the leader, and had just heard from a majority (dissertation §4.2.3)".to_owned()
+            "it was the leader, and had just heard from a majority (Ongaro's dissertation, §4.2.3)"
+                .to_owned()
         }
         Denial::HeardLeader { leader, silence, .. } => format!(
             "it had heard from its leader {leader} {} earlier, and supports no candidate within \
-             {} of that (dissertation §4.2.3)",
+             {} of that (Ongaro's dissertation, §4.2.3)",
             took(silence),
             took(timeout),
         ),

@@ -8,7 +8,7 @@ use crate::words::timestamp;
 use raftbank_bank::base::{Index, Rule, ServerId, Term, Time};
 use raftbank_sim::trace::Event;
 
-const LACKS: &str = "an extension that Figure 2 lacks";
+const LACKS: &str = "an extension that the Raft paper's Figure 2 lacks";
 
 #[derive(Debug)]
 pub enum ExtensionFact<'a> {
@@ -57,22 +57,22 @@ impl ExtensionFact<'_> {
                 "keeps the term of",
                 server,
                 " from rising: a server starts a new term only once a majority would vote for it \
-                 (dissertation §9.6).",
+                 (Ongaro's dissertation, §9.6).",
             ),
             Self::AskedPreVote { sent } => Reason::new(format!(
                 "The request was for a pre-vote, {LACKS}: it starts no term, and spends no vote \
-                 (dissertation §9.6)."
+                 (Ongaro's dissertation, §9.6)."
             ))
             .citing([sent]),
             Self::ChecksQuorum { leader } => about(
                 "Check-quorum",
                 "makes",
                 leader,
-                " step down if no majority answers, even without a higher term (dissertation §6.2).",
+                " step down if no majority answers, even without a higher term (Ongaro's dissertation, §6.2).",
             ),
             Self::SteppedDown { leader, ended, .. } => Reason::new(format!(
                 "Check-quorum, {LACKS}, made {leader} step down at {} without a higher term: no \
-                 majority had answered it (dissertation §6.2).",
+                 majority had answered it (Ongaro's dissertation, §6.2).",
                 timestamp(ended.at)
             ))
             .citing([ended]),
@@ -81,7 +81,7 @@ impl ExtensionFact<'_> {
                 "made",
                 voter,
                 " refuse: a server that knows a working leader supports no candidate \
-                 (§6; dissertation §4.2.3).",
+                 (§6; Ongaro's dissertation, §4.2.3).",
             )
             .citing([arrival]),
             Self::OpensTerm { height, term } => Reason::new(format!(
@@ -92,7 +92,7 @@ impl ExtensionFact<'_> {
                 "Leadership transfer",
                 "lets",
                 leader,
-                " tell a successor to start an election at once (dissertation §3.10).",
+                " tell a successor to start an election at once (Ongaro's dissertation, §3.10).",
             )
             .citing(shown_by),
             Self::Verified { server, refused } => about(

@@ -129,8 +129,11 @@ impl NetworkFact<'_> {
             Self::Reaches { server, voters } => {
                 let shares = shares(&voters.members, &voters.counted);
                 Reason::new(match voters.others(*server).as_slice() {
-                    [] => format!("{server} reaches no other voter: {shares}"),
-                    others => format!("{server} reaches {}: with itself, {shares}", list(others)),
+                    [] => format!("{server} can get answers from no other voter: {shares}"),
+                    others => format!(
+                        "{server} can get answers from {}: with itself, {shares}",
+                        list(others)
+                    ),
                 })
             }
             Self::Undelivered { label, envelope, sent, whereabouts } => {

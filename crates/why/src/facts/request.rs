@@ -125,7 +125,7 @@ impl RequestFact<'_> {
                 Reason::new(format!("{server} {has}{long}.")).citing(since)
             }
             Self::Stuck { id, server, has_it, is_paused } => {
-                let trouble = if is_paused { "is paused" } else { "reaches no majority" };
+                let trouble = if is_paused { "is paused" } else { "gets answers from no majority" };
                 Reason::new(if has_it {
                     format!("{id} is stuck: {server} has it, and {trouble}.")
                 } else {

@@ -105,7 +105,10 @@ impl Activity {
                 format!("{id} still thinks that it leads. {by} already leads term {term}.")
             }
             Self::IsolatedLeader { reach } => {
-                format!("{id} leads, but can reach {}. {CANNOT_COMMIT}", reach_phrase(id, reach))
+                format!(
+                    "{id} leads, but gets answers from {}. {CANNOT_COMMIT}",
+                    reach_phrase(id, reach)
+                )
             }
             Self::OutdatedLeader => {
                 format!("{id} leads, but too many servers are in a later term. {CANNOT_COMMIT}")
@@ -117,7 +120,8 @@ impl Activity {
             ),
             Self::Follower { leader, link, is_voter } => follower(id, *leader, *link, *is_voter),
             Self::UnawareOfLeader { leader, is_cut } => {
-                let problem = if *is_cut { "cannot reach it" } else { "has not heard from it yet" };
+                let problem =
+                    if *is_cut { "has a cut link to it" } else { "has not heard from it yet" };
                 format!("{leader} leads, but {id} {problem}.")
             }
             Self::Voted { candidate } => {
@@ -211,7 +215,7 @@ impl Impairment {
     }
 }
 
-/// Says how few voters a server without a quorum reaches: `only one other server`.
+/// Says how few voters a server without a quorum gets answers from: `only one other server`.
 pub fn reach_phrase(id: ServerId, reach: &Tally) -> String {
     match reach.others(id).len() {
         0 => "no other server".to_owned(),

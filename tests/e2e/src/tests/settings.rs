@@ -41,7 +41,7 @@ pub async fn the_originals_set_up_is_five_presses_and_can_be_undone(page: &Page)
     assert_eq!(set_up(page).await, before);
 }
 
-/// *Why?* names pre-vote and leads to a bank without it, which is saved and has a way back.
+/// The trace behind *Why?* names pre-vote and leads to a bank without it, which is saved and has a way back.
 pub async fn the_papers_raft_is_one_press(page: &Page) {
     page.region("Cluster").appears().await;
     let lose_majority = "for (const id of [1, 2, 3]) raftbank.act(`crash S${id}`);
@@ -49,7 +49,8 @@ pub async fn the_papers_raft_is_one_press(page: &Page) {
     page.run(lose_majority, vec![]).await;
     let sidebar = page.sidebar();
     sidebar.button("Why?").click().await;
-    sidebar.shows("Pre-vote, an extension that Figure").await;
+    sidebar.button("Show the trace").click().await;
+    sidebar.shows("Pre-vote, an extension that the Raft paper").await;
     sidebar.button("Start again with Raft as in the paper").click().await;
     page.button("Raft as in the paper").appears().await;
 

@@ -1,12 +1,27 @@
 //! Completes a replacement of the saved bank that release 0.3.0 had begun when its page was closed.
 //!
-//! That release staged a new bank in [`Slot::Next`], and committed it by writing a step's number to
+//! That release staged a new bank in [`NEXT`], and committed it by writing a step's number to
 //! [`STEP_KEY`]. Each step can be repeated. Where 0.3.0 would have deleted a whole bank, it moves
-//! to [`Slot::Older`] here. The session then archives every bank that is not the open one.
+//! to [`OLDER`] here. The session then archives every bank that is not the open one.
 
 use crate::runtime::session::slots::{self, STEP_KEY, Slot};
 use raftbank_bank::disk::layout::Key;
 use raftbank_bank::disk::{Disk, DiskError};
+
+/// The bank that 0.3.0 replaced last.
+const PREVIOUS: Slot = Slot("raftbank/previous/");
+
+/// A replacement that 0.3.0 had not yet moved into place.
+pub(crate) const NEXT: Slot = Slot("raftbank/next/");
+
+/// The bank that such a replacement was about to delete.
+const OLDER: Slot = Slot("raftbank/older/");
+
+pub(crate) const SLOTS: [Slot; 3] = [PREVIOUS, NEXT, OLDER];
+
+/// The slots that may hold a bank once a replacement is complete, each with that bank's name.
+pub(crate) const LEFT_BANKS: [(Slot, &str); 2] =
+    [(PREVIOUS, "Previous bank"), (OLDER, "Older bank")];
 
 /// Completes a replacement that was committed, and discards one that was not.
 pub(crate) fn finish_replacement(disk: &mut dyn Disk) -> Result<(), DiskError> {
@@ -15,19 +30,19 @@ pub(crate) fn finish_replacement(disk: &mut dyn Disk) -> Result<(), DiskError> {
         // keeps the open bank as the previous one. 2, 3, 5 swaps those two. 4, 5 does not keep the
         // open bank.
         let next = match &*step {
-            "1" => retire(disk, Slot::Previous).map(|()| "3"),
-            "2" => move_keys(disk, Slot::Previous, Slot::Next).map(|()| "3"),
-            "3" => move_keys(disk, Slot::Open, Slot::Previous).map(|()| "5"),
-            "4" => retire(disk, Slot::Open).map(|()| "5"),
+            "1" => retire(disk, PREVIOUS).map(|()| "3"),
+            "2" => move_keys(disk, PREVIOUS, NEXT).map(|()| "3"),
+            "3" => move_keys(disk, Slot::OPEN, PREVIOUS).map(|()| "5"),
+            "4" => retire(disk, Slot::OPEN).map(|()| "5"),
             "5" => {
-                move_keys(disk, Slot::Next, Slot::Open)?;
+                move_keys(disk, NEXT, Slot::OPEN)?;
                 return disk.remove(STEP_KEY);
             }
             _ => return Ok(()),
         };
         disk.write(STEP_KEY, next?)?;
     }
-    slots::delete(disk, Slot::Next)
+    slots::delete(disk, NEXT)
 }
 
 /// Returns whether a value of [`STEP_KEY`] is one of 0.3.0's steps.
@@ -38,7 +53,7 @@ pub(crate) fn is_step(value: &str) -> bool {
 /// Empties a slot. Its bank is kept, unless 0.3.0 had begun to delete it.
 fn retire(disk: &mut dyn Disk, slot: Slot) -> Result<(), DiskError> {
     if slots::has_bank(disk, slot) {
-        move_keys(disk, slot, Slot::Older)
+        move_keys(disk, slot, OLDER)
     } else {
         slots::delete(disk, slot)
     }

@@ -27,13 +27,7 @@ pub struct Props {
 pub fn Speaker(Props { voice, is_explaining, children, send }: &Props) -> Html {
     let voice = Voice::clone(voice);
     let exit = voice.leave.map(|(_, command)| command);
-    let why = voice.why.map(|(reason, question)| Why {
-        is_open: *is_explaining,
-        reason,
-        question,
-        extensions: voice.extensions,
-        without_extensions: voice.without_extensions,
-    });
+    let why = voice.why.map(|(reason, question)| Why { is_open: *is_explaining, reason, question });
     let step = StepPage { question: voice.ask, ..StepPage::default() };
     let summary = SummaryPage { rule: voice.rule, offer: voice.offer, ..SummaryPage::default() };
     let challenge = ChallengePage {

@@ -106,6 +106,13 @@ fn is_on_own_side(server: usize, at: &Rect, groups: &[Vec<usize>], layout: &Layo
         && !disks.any(|disk| disk.width > 0.0 && at.is_near(&disk, MOAT))
 }
 
+/// Whether a caption stays clear of the cut where that bends around a server of another group.
+fn is_clear_of_cut(server: usize, at: &Rect, groups: &[Vec<usize>], layout: &Layout) -> bool {
+    let mut others = groups.iter().filter(|group| !group.contains(&server)).flatten();
+    let least = layout.sizes.radius * LEADER + MOAT + CUT_ROOM / 2.0;
+    others.all(|other| at.distance(layout.servers[*other].at) > least)
+}
+
 /// Whether a box is clearly nearer to this server than to any other.
 fn is_nearest_to(server: usize, at: &Rect, layout: &Layout) -> bool {
     let to = |server: usize| distance_to_server(at, layout.servers[server], &layout.sizes);
@@ -138,6 +145,7 @@ pub(crate) fn beside_servers(
             let mut others = spots.iter().enumerate().filter(|(other, _)| *other != server);
             others.all(|(_, other)| is_clear_of(&at, *other, sizes))
                 && is_nearest_to(server, &at, layout)
+                && is_clear_of_cut(server, &at, groups, layout)
                 && !placed.iter().any(|other| at.is_near(other, 2.0))
                 && is_on_own_side(server, &at, groups, layout)
         };

@@ -3,7 +3,6 @@
 use super::NarrationInput;
 use crate::features::lesson::narration as lesson;
 use crate::features::run_kind::RunKind;
-use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
@@ -40,10 +39,6 @@ pub(crate) struct Why {
     pub reason: String,
     /// The question whose answer has the trace behind the reason.
     pub question: Question,
-    /// The sentences that name the extensions of Raft behind it, while it is open.
-    pub extensions: Vec<String>,
-    /// The button that starts a bank without those extensions.
-    pub without_extensions: Option<FooterButton>,
 }
 
 impl BankState {
@@ -58,7 +53,11 @@ impl BankState {
         let mut state = Self {
             title: Title::new(Tone::Live, ""),
             headline: if input.looks_back { headline.at(world.now()) } else { headline.now() },
-            why: Why::of(input, &headline),
+            why: Why {
+                is_open: input.is_explaining,
+                reason: headline.reason(input.simulation),
+                question: headline.question(),
+            },
             // The report of the recovery goes away with the run's first action.
             news: recovery.filter(|_| world.actions().is_empty()).map(str::to_owned),
             remark: None,
@@ -138,24 +137,4 @@ fn title_of(run: &ImportedRun, input: &NarrationInput) -> Title {
     let origin = run.title();
     let text = run.name.as_ref().map_or(origin.to_owned(), |name| format!("{origin}: {name}"));
     Title { tone: Tone::Name, text, exit: input.exit() }
-}
-
-impl Why {
-    fn of(input: &NarrationInput, headline: &Headline) -> Self {
-        let (world, question) = (input.simulation.world(), headline.question());
-        let answer = input
-            .is_explaining
-            .then(|| raftbank_why::answer(world, input.simulation.trace(), &question));
-        let start = answer.as_ref().and_then(|answer| papers_raft(world, &answer.reasons));
-        let reasons = answer.into_iter().flat_map(|answer| answer.reasons);
-        let named = reasons.filter(|reason| reason.is_about_extension());
-        Self {
-            is_open: input.is_explaining,
-            reason: headline.reason(input.simulation),
-            question,
-            extensions: named.map(|reason| reason.text).collect(),
-            without_extensions: start
-                .map(|start| FooterButton::new(TRY_PAPERS_RAFT, ButtonStyle::Link, start)),
-        }
-    }
 }

@@ -3,7 +3,7 @@
 use super::{Narration, Why};
 use crate::features::lesson::component as lesson;
 use crate::features::sidebar::component::{
-    self, explanation, footer_button, led_in, proof, rule_switch, suggestions,
+    self, explanation, led_in, proof, rule_switch, suggestions,
 };
 use crate::features::sidebar::{Marking, Suggestion};
 use crate::model::command::Command;
@@ -118,12 +118,6 @@ pub(crate) fn headline_with_why(
                     { &why.reason }{ " " }
                     <button type="button" class="why" onclick={press(send, Command::Why(Some(why.question.clone())))}>{ "Show the trace" }</button>
                 </p>
-                if !why.extensions.is_empty() {
-                    <p class="reason">
-                        { why.extensions.join(" ") }{ " " }
-                        <>{ for why.without_extensions.iter().map(|button| footer_button(button, send)) }</>
-                    </p>
-                }
             } else if let Some(news) = news {
                 <p class="reason">{ news }</p>
             }

@@ -25,6 +25,7 @@ impl Controller {
     /// Applies an action, or shows the reason why it was refused.
     pub(crate) fn act(&mut self, mut action: Action) {
         self.route_in_tour(&mut action);
+        self.route_in_compare(&mut action);
         let result = self.try_act(action);
         self.show_error(result);
     }

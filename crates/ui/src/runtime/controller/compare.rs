@@ -17,14 +17,17 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::CompareCommand;
+use crate::model::queries::actions::is_cut;
+use crate::model::queries::leader_id;
 use crate::model::selection::ViewState;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
 use raftbank_bank::base::Span;
+use raftbank_bank::client::Client;
 use raftbank_engine::scenario::View;
 use raftbank_nakamoto::{Comparison, Example, Settings, TooLong};
 use raftbank_sim::sim::history::{History, Moment};
-use raftbank_sim::sim::{Run, Simulation};
+use raftbank_sim::sim::{Action, Run, Simulation};
 use raftbank_text::sentence;
 
 /// The time for catching up with a long run in each frame. Nothing else is drawn meanwhile.
@@ -90,6 +93,18 @@ impl Controller {
     fn set_compare_options(&mut self, options: CompareOptions) {
         if let Some(run) = self.session.run.kind.description() {
             self.session.run.kind = RunKind::Compare(run.clone(), options);
+        }
+    }
+
+    /// Sends a request to the same server in both banks, if the network is split. Otherwise their
+    /// clients may choose different sides, and the two would not have got the same action.
+    pub(super) fn route_in_compare(&self, action: &mut Action) {
+        let world = self.simulation().world();
+        if let Action::Submit { client, via: via @ None, .. } = action
+            && matches!(self.session.run.kind, RunKind::Compare(..))
+            && is_cut(world)
+        {
+            *via = world.client(*client).and_then(Client::leader_guess).or(leader_id(world));
         }
     }
 

@@ -75,7 +75,7 @@ pub(super) fn read(text: &str) -> Result<OpenRun, FileError> {
     let BankFile { name, payments, keys, .. } = serde_json::from_str(&text).map_err(malformed)?;
 
     // These keys are written to the site's storage, where they must touch nothing else.
-    if let Some(key) = keys.keys().find(|key| Slot::of(key) != Some(Slot::Open)) {
+    if let Some(key) = keys.keys().find(|key| Slot::of(key) != Some(Slot::OPEN)) {
         return Err(FileError::ForeignKey(quote(key)));
     }
     let run = bank::open(keys, None)?.ok_or(FileError::Empty)?;

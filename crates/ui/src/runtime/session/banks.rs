@@ -6,6 +6,7 @@ use super::archive::{ArchiveError, Reply, Request, Stop, id_of};
 use super::slots::{self, Slot};
 use super::switch::Switch;
 use super::{LoadTicket, Session, SessionError, bank, bank_file, names};
+use crate::compat::stored::replacement::LEFT_BANKS;
 use crate::features::banks::{Entry, Listing, checked_name};
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::BankId;
@@ -166,7 +167,7 @@ impl Session {
             Job::Save if self.saver.is_saved() => Ok(()),
             Job::Save => {
                 self.saver.storage().ok_or(SessionError::NoAccess)?;
-                self.archive_strays(|slot| slot == Slot::Open)?;
+                self.archive_strays(|slot| slot == Slot::OPEN)?;
                 Ok(self.save_own()?)
             }
             Job::ArchiveDeleted(image) => self.archive_deleted(image),
@@ -194,7 +195,7 @@ impl Session {
         self.separate_from_newer_copy();
         self.settle_own_name();
         // A bank that cannot be read stays where it is, so that the user can mend it.
-        let is_of_0_3 = |slot| slot != Slot::Open;
+        let is_of_0_3 = |slot| slot != Slot::OPEN;
         self.archive_strays(is_of_0_3)?;
         for stray in self.strays.iter().filter(|stray| is_of_0_3(stray.slot)) {
             slots::delete(&mut storage, stray.slot)?;
@@ -217,15 +218,11 @@ impl Session {
     fn find_strays(&mut self) {
         let known = std::mem::take(&mut self.strays);
         let Some(storage) = self.saver.storage() else { return };
-        for (slot, name) in [
-            (Slot::Open, "Unreadable bank"),
-            (Slot::Previous, "Previous bank"),
-            (Slot::Older, "Older bank"),
-        ] {
+        for (slot, name) in [(Slot::OPEN, "Unreadable bank")].into_iter().chain(LEFT_BANKS) {
             // While the own bank is saved, it is what the open slot holds. Otherwise anything there
             // is a stray.
             let is_candidate = match slot {
-                Slot::Open => !self.saver.is_saved(),
+                Slot::OPEN => !self.saver.is_saved(),
                 _ => slots::has_bank(&storage, slot),
             };
             let image = if is_candidate { slots::read(&storage, slot).ok() } else { None };
@@ -288,7 +285,7 @@ impl Session {
             slots::delete(&mut storage, slot)?;
             // That bank was the reason why the user's own one is not saved. If saving fails now,
             // the reason is a lack of room, so that warning is set first. Success clears it.
-            if slot == Slot::Open {
+            if slot == Slot::OPEN {
                 self.saver.warn(Banner::NoRoom);
                 self.save_own()?;
             }
@@ -309,7 +306,7 @@ impl Session {
         // The journal keeps a bank that `localStorage` has lost until another is saved. It would
         // bring this one back at the next visit.
         let was_lost = self.saver.reason() == Some(&Banner::Emptied)
-            && self.strays.iter().all(|stray| stray.slot != Slot::Open);
+            && self.strays.iter().all(|stray| stray.slot != Slot::OPEN);
         let saves_next = was_saved || was_lost;
         if saves_next {
             self.saver.warn(Banner::NoRoom);

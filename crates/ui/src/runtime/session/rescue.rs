@@ -54,7 +54,7 @@ pub(crate) async fn rescue(
         };
 
         // A bank that was listed already is news only to a user who is about to see a new one.
-        let is_news = archive.has_stored(&id, &copy.image) || !slots::has_bank(storage, Slot::Open);
+        let is_news = archive.has_stored(&id, &copy.image) || !slots::has_bank(storage, Slot::OPEN);
         if is_news && reported.is_none() {
             reported = archive.get(&id).map(|entry| entry.name.clone());
         }
@@ -70,16 +70,13 @@ fn lost_banks(journal: Vec<Batch>, storage: &dyn Disk) -> Result<Vec<JournalCopy
     recover(journal, &mut disk)?;
     replacement::finish_replacement(&mut disk)?;
 
-    let has_open = slots::has_bank(storage, Slot::Open);
-    let open = slots::read(storage, Slot::Open)?;
+    let has_open = slots::has_bank(storage, Slot::OPEN);
+    let open = slots::read(storage, Slot::OPEN)?;
     let open_id = bank::stored_entry(&open).map(|entry| entry.id);
 
     let mut lost = Vec::new();
-    for (slot, name) in [
-        (Slot::Open, "Recovered bank"),
-        (Slot::Previous, "Previous bank"),
-        (Slot::Older, "Older bank"),
-    ] {
+    for (slot, name) in [(Slot::OPEN, "Recovered bank")].into_iter().chain(replacement::LEFT_BANKS)
+    {
         if !slots::has_bank(&disk, slot) {
             continue;
         }

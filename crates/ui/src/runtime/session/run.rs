@@ -110,7 +110,7 @@ impl OpenRun {
 
     /// Returns the keys of the live branch, without its entry. They include the user's edits.
     pub(super) fn image(&self) -> Result<Image, DiskError> {
-        let mut copy = MemoryDisk::from_image(slots::read(self.mirror.storage(), Slot::Open)?);
+        let mut copy = MemoryDisk::from_image(slots::read(self.mirror.storage(), Slot::OPEN)?);
         copy.remove(ENTRY_KEY)?;
         // A full storage may have refused these.
         bank::write_records(&mut copy, self.live_world())?;

@@ -66,7 +66,7 @@ impl Saver {
             self.warn(Banner::Unfinished);
             return Ok(open_copy(&storage).unwrap_or(Found::Unavailable));
         };
-        let image = slots::read(&storage, Slot::Open).map_err(|_| Banner::Blocked)?;
+        let image = slots::read(&storage, Slot::OPEN).map_err(|_| Banner::Blocked)?;
         let opened = bank::open(image, Some(storage.clone()));
         if !matches!(opened, Err(OpenError::NewerFormat)) {
             self.storage = Some(storage);
@@ -120,11 +120,11 @@ impl Saver {
     /// Checks whether the saved bank has been deleted, and returns true if so.
     pub(crate) fn detect_deletion(&mut self) -> bool {
         let Some(mut storage) = self.storage.clone() else { return false };
-        if !self.is_saved() || slots::has_bank(&storage, Slot::Open) {
+        if !self.is_saved() || slots::has_bank(&storage, Slot::OPEN) {
             return false;
         }
         // The remaining keys would open as an unreadable bank.
-        let _ = slots::delete(&mut storage, Slot::Open);
+        let _ = slots::delete(&mut storage, Slot::OPEN);
         self.warn(Banner::Emptied);
         true
     }
@@ -184,6 +184,6 @@ fn open_copy(disk: &dyn Disk) -> Option<Found> {
     check_format(disk).ok()?;
     let mut copy = MemoryDisk::copy_of(disk).ok()?;
     settle(&mut copy).ok()?;
-    let run = bank::open(slots::read(&copy, Slot::Open).ok()?, None).ok()??;
+    let run = bank::open(slots::read(&copy, Slot::OPEN).ok()?, None).ok()??;
     Some(Found::Bank(Box::new(run)))
 }

@@ -4,6 +4,7 @@
 //! [`STEP_KEY`] names the bank that is left, which is in the archive by then. A page that finds that
 //! note discards the keys, and opens the named bank again.
 
+use crate::compat::stored::replacement;
 use crate::model::command::BankId;
 use raftbank_bank::disk::layout::PREFIX;
 use raftbank_bank::disk::{Disk, DiskError, Image, PROBE_KEY};
@@ -19,18 +20,9 @@ pub(crate) const STEP_KEY: &str = "raftbank/replacing";
 /// The start of our value of [`STEP_KEY`]. The id of the bank that is left follows, if it is kept.
 const LEAVING: &str = "leaving ";
 
-/// A key prefix that holds one bank. Only release 0.3.0's data uses the slots besides `Open`.
+/// A key prefix that holds one bank. The page writes only to [`Slot::OPEN`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Slot {
-    /// The bank that a reload opens, under the keys of [`raftbank_bank::disk::layout`].
-    Open,
-    /// The bank that 0.3.0 replaced last.
-    Previous,
-    /// A replacement that 0.3.0 had not yet moved into place.
-    Next,
-    /// The bank that such a replacement was about to delete.
-    Older,
-}
+pub(crate) struct Slot(pub &'static str);
 
 /// An exchange that did not complete.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -49,18 +41,18 @@ pub(crate) fn exchange(
     bank: &Image,
     left: Option<&BankId>,
 ) -> Result<(), ExchangeError> {
-    let before = read(disk, Slot::Open)?;
+    let before = read(disk, Slot::OPEN)?;
     let note = format!("{LEAVING}{}", left.map_or("", |id| &id.0));
     // A small bank without room to grow would stop its servers at their first blocks.
     let units: usize = bank.iter().map(|(key, value)| key.len() + value.len()).sum();
     let room = if bank.is_empty() { 0 } else { HEADROOM.saturating_sub(units) };
     let Err(refusal) = overwrite(disk, bank, &note, room) else { return Ok(()) };
-    let is_unchanged = read(disk, Slot::Open).is_ok_and(|now| now == before);
+    let is_unchanged = read(disk, Slot::OPEN).is_ok_and(|now| now == before);
     let restored =
         if is_unchanged { disk.remove(STEP_KEY) } else { overwrite(disk, &before, &note, 0) };
     if let Err(error) = restored {
         // Other data has taken the room. A part of a bank must not open as an unreadable one.
-        let _ = delete(disk, Slot::Open).and_then(|()| disk.write(STEP_KEY, &note));
+        let _ = delete(disk, Slot::OPEN).and_then(|()| disk.write(STEP_KEY, &note));
         return Err(ExchangeError::Unfinished(error));
     }
     Err(refusal.into())
@@ -72,9 +64,9 @@ pub(crate) fn exchange(
 /// the note, so they are then removed to write the note, and the note is removed to write them. A
 /// crash between such a removal and its write leaves an unreadable bank, but loses nothing.
 fn overwrite(disk: &mut dyn Disk, bank: &Image, note: &str, room: usize) -> Result<(), DiskError> {
-    let settings_key = Slot::Open.settings_key();
+    let settings_key = Slot::OPEN.settings_key();
     write_in_place_of(disk, STEP_KEY, note, &settings_key)?;
-    delete(disk, Slot::Open)?;
+    delete(disk, Slot::OPEN)?;
     let mut others = bank.iter().filter(|(key, _)| ***key != *settings_key);
     others.try_for_each(|(key, value)| disk.write(key, value))?;
     probe(disk, room)?;
@@ -103,7 +95,7 @@ pub(crate) fn discard_interrupted(disk: &mut dyn Disk) -> Result<Option<BankId>,
     let Some(id) = note.as_deref().and_then(|note| note.strip_prefix(LEAVING)) else {
         return Ok(None);
     };
-    delete(disk, Slot::Open)?;
+    delete(disk, Slot::OPEN)?;
     disk.remove(STEP_KEY)?;
     Ok((!id.is_empty()).then(|| BankId(id.to_owned())))
 }
@@ -138,24 +130,18 @@ pub(crate) fn delete(disk: &mut dyn Disk, slot: Slot) -> Result<(), DiskError> {
 }
 
 impl Slot {
+    /// The bank that a reload opens, under the keys of [`raftbank_bank::disk::layout`].
+    pub(crate) const OPEN: Self = Self(PREFIX);
+
     /// Returns the slot that a key belongs to, if any.
     pub(crate) fn of(key: &str) -> Option<Self> {
-        let slots = [Self::Previous, Self::Next, Self::Older, Self::Open];
-        slots.into_iter().find(|slot| key.starts_with(slot.prefix()) && key != STEP_KEY)
-    }
-
-    fn prefix(self) -> &'static str {
-        match self {
-            Self::Open => PREFIX,
-            Self::Previous => "raftbank/previous/",
-            Self::Next => "raftbank/next/",
-            Self::Older => "raftbank/older/",
-        }
+        let mut slots = replacement::SLOTS.into_iter().chain([Self::OPEN]);
+        slots.find(|slot| key.starts_with(slot.0) && key != STEP_KEY)
     }
 
     /// Translates a key of the open bank into this slot.
     pub(crate) fn key(self, key: &str) -> String {
-        format!("{}{}", self.prefix(), key.strip_prefix(PREFIX).unwrap_or(key))
+        format!("{}{}", self.0, key.strip_prefix(PREFIX).unwrap_or(key))
     }
 
     pub(crate) fn settings_key(self) -> String {
@@ -165,7 +151,7 @@ impl Slot {
     /// Lists this slot's keys, as those of the open bank.
     fn keys(self, disk: &dyn Disk) -> Result<Vec<Arc<str>>, DiskError> {
         let keys = disk.keys()?.into_iter().filter(|key| Self::of(key) == Some(self));
-        Ok(keys.map(|key| format!("{PREFIX}{}", &key[self.prefix().len()..]).into()).collect())
+        Ok(keys.map(|key| format!("{PREFIX}{}", &key[self.0.len()..]).into()).collect())
     }
 }
 

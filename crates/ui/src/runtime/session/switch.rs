@@ -84,7 +84,7 @@ impl Session {
         // Everything that the exchange will overwrite has to be in the archive.
         let left_image = self.own_run().image()?;
         let fate = self.archive_own(&left_image)?;
-        self.archive_strays(|slot| slot == Slot::Open)?;
+        self.archive_strays(|slot| slot == Slot::OPEN)?;
 
         // The exchange is the last step that can fail.
         let (entry, image) = self.describe_target(&switch.target, fate)?;
@@ -223,7 +223,7 @@ impl Session {
     /// Removes the keys of release 0.3.0 from which the open bank was read, if it was.
     fn forget_stray_copy(&mut self) {
         let is_source =
-            |stray: &&Stray| stray.slot != Slot::Open && stray.entry.id == self.run.entry.id;
+            |stray: &&Stray| stray.slot != Slot::OPEN && stray.entry.id == self.run.entry.id;
         let Some(mut storage) = self.saver.storage() else { return };
         if let Some(stray) = self.strays.iter().find(is_source) {
             let _ = slots::delete(&mut storage, stray.slot);

@@ -176,7 +176,7 @@ fn halted(world: &World, id: ServerId) -> String {
         return format!("{id} is paused");
     }
     let reach = world.view().reach(id).map(|reach| reach_phrase(id, &reach));
-    format!("{id} can reach {}", reach.as_deref().unwrap_or("no other server"))
+    format!("{id} gets answers from {}", reach.as_deref().unwrap_or("no other server"))
 }
 
 /// Describes a payment in a block that the leader is replicating.

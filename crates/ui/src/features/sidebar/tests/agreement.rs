@@ -45,7 +45,7 @@ fn a_leader_with_three_of_four_followers_paused_commits_nothing() {
     assert_eq!(
         inspector(&simulation, leader),
         format!(
-            "{leader} leads, but can reach only one other server. It cannot commit new blocks."
+            "{leader} leads, but gets answers from only one other server. It cannot commit new blocks."
         )
     );
 }

@@ -1,6 +1,7 @@
 //! Tests that the banks of release 0.3.0 become entries, also from an interrupted replacement.
 
 use super::browser::{Site, balance, pay, stored_balances};
+use crate::compat::stored::replacement::{NEXT, SLOTS};
 use crate::model::command::BanksCommand;
 use crate::runtime::session::slots::Slot;
 use crate::runtime::session::{ArchiveError, STEP_KEY};
@@ -13,7 +14,7 @@ fn released() -> Site {
 
 fn has_old_keys(site: &Site) -> bool {
     let is_old =
-        |key: &str| key == STEP_KEY || Slot::of(key).is_some_and(|slot| slot != Slot::Open);
+        |key: &str| key == STEP_KEY || Slot::of(key).is_some_and(|slot| slot != Slot::OPEN);
     site.contents().local.keys().any(|key| is_old(key))
 }
 
@@ -53,15 +54,15 @@ fn bank_after(amount: u64) -> Image {
 
 #[test]
 fn an_interrupted_replacement_loses_no_whole_bank() {
-    use Slot::{Next, Open, Previous};
+    let ([previous, next, _], open) = (SLOTS, Slot::OPEN);
     let banks = [bank_after(1), bank_after(2), bank_after(3)];
     // The step, each bank's slot with the slot that its keys are moving to, and Alice's balances.
     for (step, places, expected) in [
-        ("1", [(Next, Next), (Open, Open), (Previous, Previous)], [99, 98, 97].as_slice()),
-        ("2", [(Previous, Next), (Open, Open), (Next, Next)], &[99, 98]),
-        ("3", [(Next, Next), (Open, Previous), (Next, Next)], &[99, 98]),
-        ("4", [(Next, Next), (Open, Open), (Previous, Previous)], &[99, 98, 97]),
-        ("5", [(Next, Open), (Previous, Previous), (Next, Next)], &[99, 98]),
+        ("1", [(next, next), (open, open), (previous, previous)], [99, 98, 97].as_slice()),
+        ("2", [(previous, next), (open, open), (next, next)], &[99, 98]),
+        ("3", [(next, next), (open, previous), (next, next)], &[99, 98]),
+        ("4", [(next, next), (open, open), (previous, previous)], &[99, 98, 97]),
+        ("5", [(next, open), (previous, previous), (next, next)], &[99, 98]),
     ] {
         for moved in [0, 4, usize::MAX] {
             let mut image = Image::from([(STEP_KEY.into(), step.into())]);
@@ -89,8 +90,7 @@ fn an_interrupted_replacement_loses_no_whole_bank() {
 #[test]
 fn a_replacement_that_was_not_committed_is_discarded() {
     let mut image = bank_after(2);
-    image
-        .extend(bank_after(1).into_iter().map(|(key, value)| (Slot::Next.key(&key).into(), value)));
+    image.extend(bank_after(1).into_iter().map(|(key, value)| (NEXT.key(&key).into(), value)));
     let site = Site::new(image);
     site.open();
     assert_eq!((stored_balances(&site), has_old_keys(&site)), (vec![98], false));

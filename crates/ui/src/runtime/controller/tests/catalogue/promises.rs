@@ -6,7 +6,7 @@ use super::super::tab::Tab;
 use super::visits::{VISITS, make, visit};
 use crate::features::attacks::{Extent, Outcome, Row};
 use crate::features::narrator::Narration;
-use crate::model::command::{BanksCommand, Command};
+use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::model::queries::actions::remedy;
 use crate::model::queries::members;
 use crate::model::standing::repair::REPAIR;
@@ -16,7 +16,7 @@ use crate::runtime::session::ArchiveError;
 use crate::runtime::session::tests::browser::{Site, names};
 use raftbank_bank::base::{Index, Map, ServerId};
 use raftbank_engine::scenario::parse_action;
-use raftbank_sim::sim::Chaos;
+use raftbank_sim::sim::{ActionKind, Chaos};
 
 const WAY_BACK: &str = "Go back to your bank as it was";
 
@@ -181,6 +181,17 @@ fn without_room_for_a_copy_the_page_asks_before_it_writes() {
             assert_eq!(tab.world().actions().len() > 1, is_done);
         }
     }
+}
+
+#[test]
+fn in_a_partition_compare_sends_both_banks_payments_to_one_server() {
+    let mut tab = visit(5, "wait 100").play(0, &mut |_, _| {});
+    let leader = tab.world().leader();
+    tab.send(Command::Compare(CompareCommand::Run(None)));
+    tab.send(act("partition S1 S2 | S3 S4 S5"));
+    tab.send(act("Alice: transfer Bob 10"));
+    let last = tab.world().actions().last().unwrap().action.kind();
+    assert!(matches!(last, ActionKind::Submit { via, .. } if via.is_some() && via == leader));
 }
 
 #[test]
