@@ -3,7 +3,7 @@
 
 use crate::features::sidebar::rules;
 use crate::model::queries::faults;
-use crate::model::standing::{Loss, violation_about_money};
+use crate::model::standing::{Loss, Losses, violation_about_money};
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::Property;
 use raftbank_sim::sim::{ActionKind, Simulation};
@@ -15,8 +15,8 @@ use std::ops::Range;
 pub(crate) struct Harm {
     /// The position of the attack behind the loss, if one is known.
     pub(super) blamed: Option<usize>,
-    /// The first loss, and the number of others. `None` if only the checkers remember it.
-    pub loss: Option<(Loss, usize)>,
+    /// `None` if only the checkers remember them.
+    pub losses: Option<Losses>,
     pub cause: Option<Cause>,
 }
 
@@ -67,14 +67,14 @@ impl Harm {
         } else {
             (is_repeated && !loses_reply).then_some(Cause::RepeatedRequest)
         };
-        Some(Self { blamed, loss: losses.first().map(|first| (*first, losses.len() - 1)), cause })
+        Some(Self { blamed, losses: Losses::of(&losses), cause })
     }
 }
 
 impl fmt::Display for Harm {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.loss {
-            Some((first, others)) => f.write_str(&first.describe(others))?,
+        match self.losses {
+            Some(losses) => f.write_str(&losses.describe())?,
             None => f.write_str("The checkers saw a payment get lost or repeated.")?,
         }
         f.write_str(match self.cause {

@@ -49,6 +49,8 @@ struct Evidence<'a> {
     /// Whether the first attack is the sequence's dropped reply.
     loses_reply: bool,
     harm: Option<Harm>,
+    /// Whether a row from before this run has reported lost money.
+    had_lost: bool,
 }
 
 impl Judge {
@@ -63,8 +65,10 @@ impl Judge {
         }
         let loses_reply = scope.sandbox.is_some_and(Sandbox::loses_reply);
         let harm = Harm::of(simulation, &attacks, loses_reply);
+        let had_lost = score.has_lost;
         score.has_lost |= harm.is_some();
-        let evidence = Evidence { branches, subject: scope.subject, attacks, loses_reply, harm };
+        let evidence =
+            Evidence { branches, subject: scope.subject, attacks, loses_reply, harm, had_lost };
         let results = self.of_branch(branches);
         let open = results.update(&evidence);
 
@@ -112,6 +116,7 @@ impl Results {
 
         // A loss gets a row of its own if it has no single cause, or shows after that was decided.
         if let Some(harm) = &evidence.harm
+            && !evidence.had_lost
             && open.is_empty()
             && *is_working
             && result::is_answered(world, world.now())
@@ -188,7 +193,11 @@ impl Evidence<'_> {
         let is_last_forgery = kind == Some(Kind::Forgery) && next_attack_at.is_none();
         match self.harm {
             Some(harm) if !is_working && is_last_forgery => return Some(Finding::Undoable(harm)),
-            None if !is_sound && !result::has_converged(world) => return Some(Finding::Broken),
+            None if !is_sound && !result::has_converged(world) => {
+                // An earlier violation is not this attack's doing.
+                let mut violations = simulation.checkers().violations();
+                return violations.any(|found| found.at >= attack.at).then_some(Finding::Broken);
+            }
             _ => {}
         }
 

@@ -17,8 +17,6 @@ mod finding;
 mod guide;
 mod harm;
 mod judge;
-#[cfg(target_arch = "wasm32")]
-mod list;
 mod lost_reply;
 mod plan;
 mod reload;

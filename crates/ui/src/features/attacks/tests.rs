@@ -5,7 +5,7 @@ use super::{Attacker, Campaign, Finding, Outcome, Panel};
 use crate::features::sidebar::Actions;
 use crate::model::command::Command;
 use crate::model::queries::leader_id;
-use crate::model::standing::{Loss, LossKind};
+use crate::model::standing::LossKind;
 use crate::model::tamper::Tampering;
 use crate::testing::{at, new_simulation};
 use raftbank_bank::base::{Identity, Index, Rule, Rules, ServerId, Span};
@@ -276,8 +276,8 @@ fn undoing_a_forgery_is_no_attack_and_forging_every_copy_loses_money() {
         forge(&mut visit, server);
     }
     assert_eq!(visit.summary(), "1 survived, money lost");
-    let Finding::Undoable(Harm { loss, .. }) = visit.newest().1 else { panic!("it is decided") };
-    assert!(matches!(loss, Some((Loss { kind: LossKind::NoCopy(Index(2)), .. }, 0))));
+    let Finding::Undoable(Harm { losses, .. }) = visit.newest().1 else { panic!("it is decided") };
+    assert_eq!(losses.map(|losses| losses.first.kind), Some(LossKind::NoCopy(Index(2))));
 }
 
 #[test]

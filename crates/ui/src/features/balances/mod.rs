@@ -7,6 +7,7 @@
 pub(crate) mod component;
 
 use crate::model::standing::BankChain;
+use crate::model::standing::repair::may_be_whole;
 use raftbank_bank::base::{AccountId, Index, ServerId};
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::Simulation;
@@ -42,7 +43,7 @@ pub(crate) enum Balance {
         own: u64,
         bank: u64,
     },
-    /// The server is down.
+    /// The server is down, or cannot tell.
     Absent,
 }
 
@@ -87,7 +88,10 @@ impl ClientBalances {
         servers: impl Iterator<Item = ServerId>,
     ) -> Self {
         let bank = BankChain::of(simulation);
-        let row = |id| (id, Balance::of(simulation.world().server(id), account, bank));
+        let world = simulation.world();
+        // If no server can tell the balance, one that has lost blocks must not seem to.
+        let can_tell = |id| bank.balance(account).is_some() || may_be_whole(world, id);
+        let row = |id| (id, Balance::of(world.server(id).filter(|_| can_tell(id)), account, bank));
         Self { account, rows: servers.map(row).collect() }
     }
 

@@ -133,8 +133,12 @@ impl Fork {
         });
         match lost[..] {
             [] => self.fate_of_blocks(main),
-            [loss] => format!("{}’s payment was committed, and then lost.", loss.payment.id.client),
-            _ => format!("{} payments were committed, and then lost.", lost.len()),
+            [loss] => format!(
+                "{}’s payment was {}, and then lost.",
+                loss.payment.id.client,
+                loss.evidence()
+            ),
+            _ => format!("{} of these payments were lost.", lost.len()),
         }
     }
 

@@ -89,7 +89,9 @@ fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId
     let group = world.nodes().map(|(id, _)| id);
     let mut group = group.filter(|id| *id == leader || (!is_first && can_talk(world, leader, *id)));
     let names = |id| {
-        inspector.say.starts_with(&format!("Alice’s payment is stuck because {id} gets answers from "))
+        inspector
+            .say
+            .starts_with(&format!("Alice’s payment is stuck because {id} gets answers from "))
     };
     assert!(group.any(names), "{at}: {inspector:#?}");
     let mut texts = inspector.causes.iter().map(|cause| &cause.text);

@@ -81,10 +81,11 @@ fn a_bank_that_a_lie_has_forked_is_described_truly_before_and_after_a_reload() {
             assert_eq!(check(bank.shown(), &page), Ok(()));
             assert_eq!(page.diagram.clients[1].balance, Some(101));
             assert!(page.strip.cards.iter().all(|card| card.status() == "committed"));
-            assert_eq!(
-                page.strip.fork.unwrap().note,
-                "Alice’s payment was committed, and then lost."
-            );
+            // A reload forgets the reply, but not the block.
+            let is_reloaded = !bank.shown().initial_disks().is_empty();
+            let was = if is_reloaded { "committed" } else { "reported as paid" };
+            let note = format!("Alice’s payment was {was}, and then lost.");
+            assert_eq!(page.strip.fork.unwrap().note, note);
         }
     }
 }

@@ -65,14 +65,16 @@ fn headline(world: &World, record: &Record, page: &Page) -> Checked {
         Claim::NoLeaderYet | Claim::NoLeader | Claim::TooDamaged(_) => !has_leader,
         Claim::MajorityWithoutLeader => record.running.keys().any(|id| reaches_majority(*id)),
         Claim::NoMajority { leader } => leader.as_ref().map_or(!has_leader, leads),
-        Claim::Unanswered { leader, hears } => {
+        Claim::Unanswered { leader, answering, .. } => {
             let members = world.server(*leader).unwrap().raft().membership();
-            let is_heard = |id: &ServerId| is_active(*id) && passes(world, *id, *leader);
+            let is_heard = |id: &ServerId| {
+                is_active(*id) && passes(world, *id, *leader) && passes(world, *leader, *id)
+            };
             let voters = members.all().filter(|id| id != leader && members.is_voter(*id));
             leads(leader)
                 && !reaches_majority(*leader)
                 && reached_by_quorum(members, |id| is_active(id) && passes(world, *leader, id))
-                && voters.filter(is_heard).eq(hears.iter().copied())
+                && voters.filter(is_heard).eq(answering.iter().copied())
         }
         Claim::AllDown => record.running.is_empty(),
     };

@@ -9,7 +9,7 @@ use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::{invariants, lies};
 use crate::model::standing::repair::is_ruined;
-use crate::model::standing::{BankChain, Loss, LossKind, Needs, leader};
+use crate::model::standing::{BankChain, Loss, LossKind, Needs, leader, violation_about_money};
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::{block, short_time};
 use crate::widgets::Icon;
@@ -110,7 +110,7 @@ pub fn describe(simulation: &Simulation, found: &Violation) -> String {
             let payment = loss.payment;
             return format!("{} lost {}. {}", payment.to, payment.amount, gap.sentence(""));
         }
-        (Some(loss), _) => return loss.describe(0),
+        (Some(loss), _) => return loss.describe(),
         (None, Some(gap)) if found.property != Property::StateMachineSafety => {
             return gap.sentence("the committed ");
         }
@@ -230,6 +230,8 @@ fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestio
         return go("Go to the vote that did it", about, event.id);
     }
     let trace = simulation.trace();
+    // The headline tells of lost money first, and that may come long after the first violation.
+    let found = violation_about_money(simulation).unwrap_or(found);
     // The cause of a violation that the servers started with lies before this run.
     let event = trace.get(found.event).filter(|event| event.at > Time::ZERO)?;
     // If the violation is the newest event, the visitor is there already, so its cause is offered.

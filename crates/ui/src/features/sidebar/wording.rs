@@ -65,6 +65,12 @@ impl Headline {
         let (is, has) = (tense.be(1), tense.have(1));
         let no_leader = format!("there {is} no leader");
 
+        if !self.rivals.is_empty() {
+            let rivals =
+                format!("{} {} leaders in the same term", names(&self.rivals), tense.be(2));
+            return [rivals, "Raft must never allow that".to_owned()];
+        }
+
         // The second clause lists the absent servers, unless the bank cannot go on. It then says
         // why not.
         let first = match &self.leadership {
@@ -72,13 +78,18 @@ impl Headline {
             Claim::NoLeaderYet if self.spoiled.is_none() => format!("{no_leader} yet"),
             Claim::NoLeaderYet | Claim::NoLeader => no_leader,
             Claim::MajorityWithoutLeader => format!("the majority {has} no leader yet"),
-            Claim::Unanswered { leader, hears } => {
-                let whom = match hears[..] {
+            Claim::Unanswered { leader, answering, hears_others } => {
+                let whom = match answering[..] {
                     [] => "no other voter".to_owned(),
-                    _ => format!("only {}", names(hears)),
+                    _ => format!("only {}", names(answering)),
                 };
-                let hear = if tense == Tense::Past { "heard" } else { "hears" };
-                format!("{leader} {is} still the leader, but {hear} {whom}")
+                let hears = if tense == Tense::Past { "heard" } else { "hears" };
+                let verb = if *hears_others {
+                    format!("{} talk with", tense.can())
+                } else {
+                    hears.to_owned()
+                };
+                format!("{leader} {is} still the leader, but {verb} {whom}")
             }
             Claim::NoMajority { leader } => {
                 let first =
@@ -159,6 +170,16 @@ impl Headline {
             quorum_size(members).to_string()
         };
         match &self.leadership {
+            _ if !self.rivals.is_empty() => {
+                "A term has one leader as long as every voter votes once, and follows the rules. \
+                 Here a lie, an edited disk or a missing rule has broken that."
+                    .to_owned()
+            }
+            Claim::NoLeaderYet if self.members == 1 => {
+                "The only member needs no vote but its own. It becomes the leader when its \
+                 election timeout runs out."
+                    .to_owned()
+            }
             Claim::Leads(leader) => self.why_it_leads(*leader, world),
             Claim::Unanswered { leader, .. } => {
                 let contacts = Contacts::of(&world.view(), *leader).expect("it runs");
@@ -236,7 +257,9 @@ impl Headline {
 fn what_the_disks_keep(chain: BankChain) -> String {
     let last = block(chain.height());
     match chain.holders().len() {
-        0 => format!("No disk has the committed {last} any more. A restart cannot bring it back."),
+        0 => format!(
+            "The chain was committed up to {last}, which no disk has any more. A restart cannot bring it back."
+        ),
         disks => format!(
             "Only a running server can answer. The committed {last} is still on {}.",
             count_in_words(disks, "disk")

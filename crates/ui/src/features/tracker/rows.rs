@@ -4,7 +4,7 @@
 //! could commit it has it.
 
 use super::{Row, RowState};
-use crate::model::queries::{is_refused_in, refusals};
+use crate::model::queries::{is_refused_in, members, refusals};
 use crate::model::workspace::requests::CHECK_BALANCE;
 use crate::text::prose::holders;
 use raftbank_bank::bank::{Operation, Outcome, Verdict};
@@ -232,10 +232,22 @@ impl Builder<'_> {
         let stage = mining.map_or_else(self.locate, |(miner, index)| Stage::Mining(miner, index));
         let mut steps = vec![whereabouts(stage, request.id.client)?];
         if request.operation != Operation::Balance {
-            steps.extend([REPLICATED, COMMITTED].map(|text| row(RowState::Later, text)));
+            // A majority may have the block, although its leader does not hear that.
+            let is_replicated = matches!(stage, Stage::InLog(..))
+                && milestones.iter().any(|(_, milestone)| is_on_majority(self.world, milestone));
+            steps.extend((!is_replicated).then(|| row(RowState::Later, REPLICATED)));
+            steps.push(row(RowState::Later, COMMITTED));
         }
         Some(steps)
     }
+}
+
+/// Whether a milestone is that of a stranded block which a quorum holds.
+fn is_on_majority(world: &World, milestone: &Milestone) -> bool {
+    let Milestone::Mined(MinedBlock { fate: BlockFate::Stranded(holders), .. }) = milestone else {
+        return false;
+    };
+    Tally::of(&members(world), |id| holders.contains(&id)).is_quorum()
 }
 
 /// Says where a request is. Returns `None` if the bank has decided it.

@@ -1,6 +1,6 @@
 //! Words a [`Loss`], for the alarm, the attacks, the challenge, the tracker and the cards.
 
-use crate::model::standing::{Loss, LossKind, Promise};
+use crate::model::standing::{Loss, LossKind, Losses, Promise};
 use crate::text::prose::{block, count_in_words};
 use raftbank_text::thousands;
 
@@ -16,12 +16,12 @@ impl Loss {
         }
     }
 
-    /// Says who lost how much, and how many `others` losses there are.
-    pub(crate) fn describe(&self, others: usize) -> String {
+    /// Says who lost how much.
+    pub(crate) fn describe(&self) -> String {
         let payment = self.payment;
         let (payer, payee) = (payment.id.client, payment.to);
         let (sent, lost) = (thousands(payment.amount), thousands(self.amount()));
-        let how = match self.kind {
+        match self.kind {
             LossKind::Moved(_) if payment.promise == Promise::Refused => {
                 format!("{payer} was charged {lost} for a payment that was reported as refused.")
             }
@@ -33,8 +33,7 @@ impl Loss {
                 )
             }
             LossKind::Moved(0) => {
-                let is_told = matches!(payment.promise, Promise::Paid(_));
-                let was = if is_told { "reported as paid" } else { "committed" };
+                let was = self.evidence();
                 format!(
                     "{payee} lost {lost}. {payer}’s payment of {sent} was {was}, but the chain went on without it."
                 )
@@ -45,14 +44,32 @@ impl Loss {
                     "{payee} lost {lost}. No server still has {payer}’s payment of {sent} in {place}."
                 )
             }
-        };
-        match others {
-            0 => how,
-            _ => format!("{how} It also hit {}.", count_in_words(others, "other payment")),
+        }
+    }
+
+    /// Says what the payment was known to be, before it was lost.
+    pub(crate) fn evidence(&self) -> &'static str {
+        if matches!(self.payment.promise, Promise::Paid(_)) {
+            "reported as paid"
+        } else {
+            "committed"
         }
     }
 
     fn is_repeated(&self) -> bool {
         Some(self.kind) == self.payment.amount.checked_mul(2).map(LossKind::Moved)
+    }
+}
+
+impl Losses {
+    pub(crate) fn describe(&self) -> String {
+        let (first, total) = (self.first.describe(), thousands(self.total));
+        match self.count - 1 {
+            0 => first,
+            others => format!(
+                "{first} With {}, the loss is {total}.",
+                count_in_words(others, "other payment")
+            ),
+        }
     }
 }

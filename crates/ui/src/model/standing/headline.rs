@@ -18,6 +18,8 @@ const LOSS_PERCENT_MIN: u32 = 10;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Headline {
     pub leadership: Claim,
+    /// The servers that lead in the latest leader's term, if that is more than one.
+    pub rivals: Vec<ServerId>,
     /// The members that take no part, grouped by the reason. There may be none.
     pub absent: Vec<(Absence, Vec<ServerId>)>,
     /// The number of members.
@@ -50,8 +52,10 @@ pub(crate) enum Claim {
     /// A majority hears this leader, and so elects no other. But too few of its answers arrive.
     Unanswered {
         leader: ServerId,
-        /// The other voters that it hears.
-        hears: Vec<ServerId>,
+        /// The other voters that hear it, and that it hears.
+        answering: Vec<ServerId>,
+        /// Whether it also hears a voter that does not hear it.
+        hears_others: bool,
     },
     /// No server reaches enough voters. This one still thinks that it leads.
     NoMajority {
@@ -136,6 +140,7 @@ impl Headline {
         };
         Self {
             leadership,
+            rivals: rivals(world, view),
             absent,
             members: members.len(),
             has_outsiders: view.servers.len() > members.len(),
@@ -159,6 +164,13 @@ impl Headline {
             _ => Question::NoLeader,
         }
     }
+}
+
+fn rivals(world: &World, view: &ClusterView) -> Vec<ServerId> {
+    let term = view.leader().and_then(|leader| leader.term);
+    let leaders = world.leaders().filter(|leader| Some(leader.raft().term()) == term);
+    let leaders: Vec<ServerId> = leaders.map(|leader| leader.id()).collect();
+    if leaders.len() > 1 { leaders } else { Vec::new() }
 }
 
 fn obstacle_to_following(
@@ -222,9 +234,15 @@ fn without_able_leader(
 fn unanswered(view: &ClusterView, leader: ServerId) -> Option<Claim> {
     let term = |id| view.server(id).and_then(|server| server.term);
     let Contacts { mut listeners, heard } = Contacts::of(view, leader)?;
+    let (answering, others): (Vec<_>, Vec<_>) =
+        heard.others(leader).into_iter().partition(|id| listeners.counted.contains(id));
     listeners.counted.retain(|id| term(*id) <= term(leader));
-    (view.is_running(leader) && listeners.is_quorum())
-        .then(|| Claim::Unanswered { leader, hears: heard.others(leader) })
+    let hears_others = !others.is_empty();
+    (view.is_running(leader) && listeners.is_quorum()).then_some(Claim::Unanswered {
+        leader,
+        answering,
+        hears_others,
+    })
 }
 
 /// Returns the servers whose lost blocks prevent an election, if they do.

@@ -59,6 +59,21 @@ pub(crate) enum Promise {
     AtMostOnce,
 }
 
+/// The first of a bank's losses, and the size of them all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Losses {
+    pub first: Loss,
+    pub count: usize,
+    pub total: u64,
+}
+
+impl Losses {
+    pub(crate) fn of(all: &[Loss]) -> Option<Self> {
+        let total = all.iter().map(Loss::amount).fold(0, u64::saturating_add);
+        Some(Self { first: *all.first()?, count: all.len(), total })
+    }
+}
+
 impl Loss {
     /// Lists the bank's losses, those of earlier blocks first.
     pub(crate) fn all(simulation: &Simulation) -> Vec<Self> {

@@ -9,7 +9,7 @@ use crate::features::lesson::player::{LessonPlayer, Phase};
 use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{Command, LessonCommand, SearchCommand};
 use crate::model::queries::{faults, rules};
-use crate::model::standing::{BankChain, Claim, Headline, Loss, LossKind};
+use crate::model::standing::{BankChain, Claim, Headline, Loss, LossKind, Losses};
 use crate::text::prose::count_in_words;
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
@@ -34,7 +34,8 @@ pub(super) fn narration(
     let losses =
         if progress.losses.is_empty() { Loss::all(simulation) } else { progress.losses.clone() };
     let faults = faults::list(simulation, round.from.actions).len();
-    let lost = losses.iter().map(Loss::amount).fold(0, u64::saturating_add);
+    let losses = Losses::of(&losses);
+    let lost = losses.map_or(0, |losses| losses.total);
     let mut page = ChallengePage {
         counters: vec![
             (thousands(faults as u64), plural(faults, "fault", "faults")),
@@ -47,13 +48,13 @@ pub(super) fn narration(
     }
 
     // Once money is lost, the loss and its cause take the place of the task.
-    if let Some(first) = losses.first() {
-        page.headline = first.describe(losses.len() - 1);
-        page.explanation = Some(cause(first, round, actions, simulation));
+    if let Some(losses) = losses {
+        page.headline = losses.describe();
+        page.explanation = Some(cause(&losses.first, round, actions, simulation));
     }
     match player.progress() {
         Some(progress) if progress.shows_solution => solution(page, player),
-        _ if losses.is_empty() => open(page, round, progress, simulation),
+        _ if losses.is_none() => open(page, round, progress, simulation),
         _ => won(page, player, round, actions),
     }
 }

@@ -61,7 +61,7 @@ fn a_violation_names_those_affected_and_links_to_its_cause() {
         - Go to the moment: an invariant was violated at 0.777 s
           18 of 19 invariants still hold.
         The bank no longer guarantees this: “If two chains have a block with the same index and term, they are the same up to that block.”
-        - Go to the moment: an invariant was violated at 1.268 s
+        - Go to the moment: an invariant was violated at 1.269 s
           13 of 19 invariants still hold.
     "#]]
     .assert_eq(&output.replace('\u{a0}', " "));

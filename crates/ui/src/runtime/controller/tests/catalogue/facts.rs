@@ -2,7 +2,7 @@
 
 use super::super::tab::Tab;
 use raftbank_bank::bank::RequestId;
-use raftbank_bank::base::{Index, ServerId};
+use raftbank_bank::base::{Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{self, RequestState, Status};
 use raftbank_bank::server::{Fact, Packet};
@@ -19,12 +19,21 @@ const LETTERS_MAX: usize = 110;
 pub(super) fn of(tab: &Tab) -> Vec<String> {
     let (simulation, world) = (tab.controller.simulation(), tab.world());
     let channel = world.channel();
+    let rules = world.config().rules;
+    let is_plain = rules == rules.without_extensions();
+    let raft = if is_plain {
+        "plain Raft, without PreVote and CheckQuorum"
+    } else {
+        "Raft with extensions"
+    };
     let mut facts = vec![
         format!(
-            "time {}; {:?}; rules off: {:?}; opening balances {}",
+            "time {}; {:?}; {raft}; rules off: {:?}; opening balances {}",
             world.now(),
             tab.controller.session.status(),
-            Vec::from_iter(world.config().rules.off()),
+            Vec::from_iter(
+                rules.off().filter(|rule| !is_plain || !Rule::EXTENSIONS.contains(rule))
+            ),
             world.config().opening_balance
         ),
         format!(

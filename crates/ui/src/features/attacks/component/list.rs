@@ -1,6 +1,6 @@
 //! Renders the heading of *Your attacks* and its rows: the newest that fit, or on request all.
 
-use super::{Extent, Outcome, Row, Score};
+use crate::features::attacks::{Extent, Outcome, Row, Score};
 use crate::platform::browser;
 use raftbank_text::count;
 use wasm_bindgen::JsCast;

@@ -1,11 +1,13 @@
 //! Renders the region *Your attacks*. It is not an ARIA live region, because the page's
 //! screen-reader announcements already include its results.
 
-use super::list::{AttackList, row};
+mod list;
+
 use super::{Ending, Extent, Guide, Panel, SEQUENCE};
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection;
 use crate::widgets::press::press;
+use list::{AttackList, row};
 use yew::prelude::*;
 
 pub(crate) fn region(panel: &Panel, send: &Callback<Command>) -> Html {
