@@ -32,7 +32,7 @@ mod native {
         run
     }
 
-    pub fn main() {
+    pub(crate) fn main() {
         // `cargo test` runs benches too, to see that they work.
         let quick = !std::env::args().any(|argument| argument == "--bench");
         let (spans, trials) = if quick { (&[1][..], 2) } else { (&[60, 600, 6000][..], 1000) };

@@ -20,7 +20,7 @@ mod native {
     use std::hint::black_box;
     use std::time::Instant;
 
-    pub fn main() {
+    pub(crate) fn main() {
         let words: Vec<String> =
             std::env::args().skip(1).filter(|word| word != "--bench").collect();
         let word =

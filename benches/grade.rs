@@ -88,7 +88,7 @@ mod native {
         (until_rows.unwrap_or(all), all)
     }
 
-    pub fn main() {
+    pub(crate) fn main() {
         let has_flag = |flag| std::env::args().any(|argument| argument == flag);
         if has_flag("--links") {
             return print!("{}", links(STUDENTS));

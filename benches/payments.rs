@@ -18,7 +18,7 @@ mod native {
     const ROUNDS: usize = 3;
     const PAIRS: [(&str, &str); 3] = [("Alice", "Bob"), ("Bob", "Carol"), ("Carol", "Alice")];
 
-    pub fn main() {
+    pub(crate) fn main() {
         for count in [8, 4, 2, 1].map(|part| MAX_PAYMENTS / part) {
             let pairs = || PAIRS.iter().cycle().take(count);
             let file: String = pairs().map(|(from, to)| format!("{from} {to} 7\n")).collect();

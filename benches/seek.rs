@@ -14,7 +14,7 @@ mod count {
     static HELD: AtomicUsize = AtomicUsize::new(0);
 
     /// The system's allocator, counting what is held.
-    pub struct Counting;
+    pub(crate) struct Counting;
 
     // SAFETY: everything is passed on to the system's allocator, which keeps the contract.
     unsafe impl GlobalAlloc for Counting {
@@ -30,7 +30,7 @@ mod count {
     }
 
     /// Bytes that are held now.
-    pub fn held() -> usize {
+    pub(crate) fn held() -> usize {
         HELD.load(Relaxed)
     }
 }
@@ -151,7 +151,7 @@ mod native {
         }
     }
 
-    pub fn main() {
+    pub(crate) fn main() {
         // `cargo test` runs benches too, to see that they work.
         let quick = !std::env::args().any(|argument| argument == "--bench");
         if quick {

@@ -11,9 +11,9 @@ use raftbank::sim::run::link;
 use raftbank::sim::{Run, chain_of_file};
 use raftbank::why::Question;
 
-pub type Target = fn(&[u8]);
+pub(super) type Target = fn(&[u8]);
 
-pub const ALL: [(&str, Target); 7] = [
+pub(super) const ALL: [(&str, Target); 7] = [
     ("scenario", scenario),
     ("line", line),
     ("run", run),

@@ -8,14 +8,14 @@ use std::hint::black_box;
 
 /// Hashes in one round. A round must take several milliseconds, because browsers measure time in
 /// steps of 0.1 ms, but a much longer one gets interrupted on a busy machine.
-pub const ATTEMPTS: u64 = 1 << 16;
+pub(crate) const ATTEMPTS: u64 = 1 << 16;
 
 /// Returns a miner whose difficulty is so high that a round finds no nonce.
 ///
 /// # Panics
 ///
 /// If the two methods find different nonces at a lower difficulty.
-pub fn miner() -> Miner {
+pub(crate) fn miner() -> Miner {
     let easy = miner_of(DEFAULT_DIFFICULTY);
     assert!(digest(&easy).is_some(), "some nonce fits");
     assert_eq!(mine(&easy), digest(&easy), "both ways find the same nonce");
@@ -32,13 +32,13 @@ fn miner_of(difficulty: u8) -> Miner {
 }
 
 /// Runs one round with the engine's miner.
-pub fn mine(miner: &Miner) -> Option<u64> {
+pub(crate) fn mine(miner: &Miner) -> Option<u64> {
     let mut miner = black_box(miner).clone();
     black_box(miner.attempt(ATTEMPTS)).map(|found| found.nonce)
 }
 
 /// Runs one round with plain `sha2`, hashing the whole header for each nonce.
-pub fn digest(miner: &Miner) -> Option<u64> {
+pub(crate) fn digest(miner: &Miner) -> Option<u64> {
     let header = black_box(miner).candidate().header();
     let bits = u32::from(header.difficulty);
     let enough = |nonce: &u64| {

@@ -12,7 +12,7 @@ use std::{env, fs, thread};
 const INSIDE: &str = "RAFTBANK_BARE_MACHINE";
 
 /// Runs the body of the calling test with these environment variables.
-pub fn on_bare_machine(variables: &[(&str, &str)], body: impl FnOnce()) {
+pub(crate) fn on_bare_machine(variables: &[(&str, &str)], body: impl FnOnce()) {
     if env::var_os(INSIDE).is_some() {
         return body();
     }
@@ -33,12 +33,12 @@ pub fn on_bare_machine(variables: &[(&str, &str)], body: impl FnOnce()) {
 }
 
 /// Puts a program on that machine's PATH, which only prints this version.
-pub fn install_stand_in(name: &str, version: &str) -> PathBuf {
+pub(crate) fn install_stand_in(name: &str, version: &str) -> PathBuf {
     install_script(name, &script_printing(version))
 }
 
 /// Puts a script on that machine's PATH.
-pub fn install_script(name: &str, script: &str) -> PathBuf {
+pub(crate) fn install_script(name: &str, script: &str) -> PathBuf {
     let program = Path::new(&env::var_os(INSIDE).unwrap()).join(name);
     // Writing through a link would overwrite the real program.
     if program.is_symlink() {
@@ -51,11 +51,11 @@ pub fn install_script(name: &str, script: &str) -> PathBuf {
 
 /// Puts a program on that machine's PATH, which only records its arguments. Returns the file in
 /// which each call adds a line, with each argument in brackets.
-pub fn install_recorder(name: &str) -> PathBuf {
+pub(crate) fn install_recorder(name: &str) -> PathBuf {
     let script = "#!/bin/sh\n{ printf '[%s]' \"$@\"; echo; } >> \"$0.calls\"\n";
     install_script(name, script).with_extension("calls")
 }
 
-pub fn script_printing(version: &str) -> String {
+pub(crate) fn script_printing(version: &str) -> String {
     format!("#!/bin/sh\necho '{version}'\n")
 }

@@ -10,7 +10,7 @@ use std::{env, fs};
 
 /// Paths and tools that all child processes share.
 #[derive(Clone)]
-pub struct BuildEnv {
+pub(crate) struct BuildEnv {
     /// The clone's top folder.
     pub root: PathBuf,
     /// Cargo's target folder.
@@ -21,7 +21,7 @@ pub struct BuildEnv {
 
 impl BuildEnv {
     /// Opens the environment of the clone that this program was built from.
-    pub fn open() -> Result<Self> {
+    pub(crate) fn open() -> Result<Self> {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = root.parent().expect("xtask is a folder of the clone").to_owned();
         let mut build_env = Self { root, target: PathBuf::new(), folders: Vec::new() };
@@ -36,37 +36,37 @@ impl BuildEnv {
     }
 
     /// Puts a folder ahead of PATH, and of the folders added earlier, for child processes.
-    pub fn add_folder(&mut self, folder: PathBuf) {
+    pub(crate) fn add_folder(&mut self, folder: PathBuf) {
         if !self.folders.contains(&folder) {
             self.folders.insert(0, folder);
         }
     }
 
     /// Returns the path of a file or folder of xtask's own, inside the target folder.
-    pub fn work(&self, name: &str) -> PathBuf {
+    pub(crate) fn work(&self, name: &str) -> PathBuf {
         self.target.join("xtask").join(name)
     }
 
     /// Returns the folder in which the tests build the published page.
-    pub fn dist(&self) -> PathBuf {
+    pub(crate) fn dist(&self) -> PathBuf {
         self.work("dist")
     }
 
     /// A command in the clone's top folder, with the tools on its PATH and no standard input.
-    pub fn command(&self, program: impl AsRef<OsStr>) -> Command {
+    pub(crate) fn command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.root).stdin(Stdio::null()).env("PATH", self.path());
         command
     }
 
     /// The cargo that runs this program.
-    pub fn cargo(&self) -> Command {
+    pub(crate) fn cargo(&self) -> Command {
         let cargo = env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
         self.command(&cargo)
     }
 
     /// Like [`Self::cargo`], but at low priority where the system has `nice`.
-    pub fn low_priority_cargo(&self) -> Command {
+    pub(crate) fn low_priority_cargo(&self) -> Command {
         let Some(nice) = find_on_path("nice") else { return self.cargo() };
         let mut command = self.command(nice);
         command.args(["-n", "19"]).arg(self.cargo().get_program());
@@ -81,7 +81,7 @@ impl BuildEnv {
 }
 
 /// Finds a program on PATH.
-pub fn find_on_path(name: &str) -> Option<PathBuf> {
+pub(crate) fn find_on_path(name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);
     env::split_paths(&env::var_os("PATH")?)
         .map(|folder| folder.join(&file))
@@ -90,7 +90,7 @@ pub fn find_on_path(name: &str) -> Option<PathBuf> {
 
 /// Whether a program is a snap, or Ubuntu's script that starts one. A snap cannot read the temporary
 /// folder, in which the tests keep a browser's profile.
-pub fn is_snap(program: &Path) -> bool {
+pub(crate) fn is_snap(program: &Path) -> bool {
     let is_short = fs::metadata(program).is_ok_and(|file| file.len() < 100_000);
     let starts_snap = || fs::read_to_string(program).is_ok_and(|text| text.contains("/snap/bin/"));
     program.starts_with("/snap") || is_short && starts_snap()
@@ -98,7 +98,7 @@ pub fn is_snap(program: &Path) -> bool {
 
 /// Returns the compiler flags that keep the builder's home folder out of a published file.
 /// Panic messages would otherwise hold the path of each dependency's source.
-pub fn flags_without_home() -> Vec<String> {
+pub(crate) fn flags_without_home() -> Vec<String> {
     let cargo_home = env::var_os("CARGO_HOME").map(PathBuf::from);
     // The last prefix that matches applies.
     let folders = [(env::home_dir(), "~"), (cargo_home, "~/.cargo")];
@@ -109,18 +109,18 @@ pub fn flags_without_home() -> Vec<String> {
 }
 
 /// Returns cargo's argument that adds compiler flags to those of a table in `.cargo/config.toml`.
-pub fn adding_rustflags(table: &str, flags: Vec<String>) -> String {
+pub(crate) fn adding_rustflags(table: &str, flags: Vec<String>) -> String {
     // TOML reads a JSON array of strings.
     format!("--config={table}.rustflags={}", Value::from(flags))
 }
 
 /// Returns the tool cache, in which each tool has a folder.
-pub fn tools_folder() -> Result<PathBuf> {
+pub(crate) fn tools_folder() -> Result<PathBuf> {
     Ok(cache_folder()?.join("tools"))
 }
 
 /// The user's cache folder for Raftbank, outside any clone.
-pub fn cache_folder() -> Result<PathBuf> {
+pub(crate) fn cache_folder() -> Result<PathBuf> {
     let under = |name: &str, rest: &str| {
         env::var_os(name)
             .filter(|path| !path.is_empty())

@@ -13,14 +13,14 @@ use std::time::{Duration, Instant};
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Runs a program to completion, passing its output through.
-pub fn run(command: &mut Command) -> Result<()> {
+pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.status().map_err(|error| cannot_start(command, error))?;
     check(command, status)
 }
 
 /// Like [`run`], but prints a progress line now and then if cargo cannot draw its progress bar. A
 /// single crate can take a minute to build.
-pub fn run_with_progress(command: &mut Command, what: &str) -> Result<()> {
+pub(crate) fn run_with_progress(command: &mut Command, what: &str) -> Result<()> {
     if io::stderr().is_terminal() {
         return run(command);
     }
@@ -40,25 +40,25 @@ pub fn run_with_progress(command: &mut Command, what: &str) -> Result<()> {
 
 /// A process that runs in the background, and is killed when dropped. Its output is held back until
 /// [`Self::wait`], because a terminal has room for only one progress bar.
-pub struct Background {
+pub(crate) struct Background {
     name: String,
     process: ProcessTree,
     lines: Receiver<String>,
 }
 
 impl Background {
-    pub fn start(command: &mut Command) -> Result<Self> {
+    pub(crate) fn start(command: &mut Command) -> Result<Self> {
         let mut process = ProcessTree::start(command.stderr(Stdio::piped()))?;
         let lines = lines_of(process.root.stderr.take().expect("its errors are piped"), |_| {});
         Ok(Self { name: shown(command), process, lines })
     }
 
-    pub fn has_ended(&mut self) -> bool {
+    pub(crate) fn has_ended(&mut self) -> bool {
         !matches!(self.process.root.try_wait(), Ok(None))
     }
 
     /// Waits for the process to exit. If it fails, prints the output that was held back.
-    pub fn wait(mut self) -> Result<()> {
+    pub(crate) fn wait(mut self) -> Result<()> {
         let held_back: Vec<String> = self.lines.try_iter().collect();
         self.lines.iter().for_each(|line| eprintln!("{line}"));
         let failed = |source| TaskError::Spawn { command: self.name.clone(), source };
@@ -73,7 +73,10 @@ impl Background {
 
 /// Reads a pipe in a thread, so that its writer never blocks, and a wait for a line can time out.
 /// `on_arrival` sees each line at once.
-pub fn lines_of(pipe: impl Read + Send + 'static, on_arrival: fn(&String)) -> Receiver<String> {
+pub(crate) fn lines_of(
+    pipe: impl Read + Send + 'static,
+    on_arrival: fn(&String),
+) -> Receiver<String> {
     let (sender, receiver) = channel();
     let mut lines = BufReader::new(pipe).lines().map_while(Result::ok).inspect(on_arrival);
     thread::spawn(move || lines.try_for_each(|line| sender.send(line)));
@@ -81,7 +84,7 @@ pub fn lines_of(pipe: impl Read + Send + 'static, on_arrival: fn(&String)) -> Re
 }
 
 /// Like [`run`], and adds up the summary lines of test runners in its standard output.
-pub fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Result<()> {
+pub(crate) fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Result<()> {
     let spawned = command.stdout(Stdio::piped()).spawn();
     let mut child = spawned.map_err(|error| cannot_start(command, error))?;
     let mut lines = BufReader::new(child.stdout.take().expect("its standard output is piped"));
@@ -92,7 +95,7 @@ pub fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Resu
 }
 
 /// Returns a program's standard output. Its errors pass through.
-pub fn output(command: &mut Command) -> Result<String> {
+pub(crate) fn output(command: &mut Command) -> Result<String> {
     let output = command.stderr(Stdio::inherit()).output();
     let output = output.map_err(|error| cannot_start(command, error))?;
     check(command, output.status)?;
@@ -100,7 +103,7 @@ pub fn output(command: &mut Command) -> Result<String> {
 }
 
 /// Returns a program's standard output, or `None` if it fails.
-pub fn output_of(command: &mut Command) -> Option<String> {
+pub(crate) fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
@@ -126,11 +129,11 @@ fn check(command: &Command, status: ExitStatus) -> Result<()> {
     if status.success() { Ok(()) } else { Err(TaskError::Exit { command: shown(command), status }) }
 }
 
-pub fn cannot_start(command: &Command, source: io::Error) -> TaskError {
+pub(crate) fn cannot_start(command: &Command, source: io::Error) -> TaskError {
     TaskError::Spawn { command: shown(command), source }
 }
 
-pub fn shown(command: &Command) -> String {
+pub(crate) fn shown(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 
 /// The way in which a command gets the user's consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Consent {
+pub(crate) enum Consent {
     Given,
     Ask,
     /// There is no terminal to ask on.
@@ -16,7 +16,7 @@ pub enum Consent {
 
 impl Consent {
     /// Root, CI and the flag `--yes`, which is `is_approved`, consent in advance.
-    pub fn of_user(is_approved: bool) -> Self {
+    pub(crate) fn of_user(is_approved: bool) -> Self {
         Self::of(is_approved || is_ci() || is_root(), io::stdin().is_terminal())
     }
 
@@ -29,7 +29,7 @@ impl Consent {
     }
 
     /// Whether the user agrees to what a question proposes.
-    pub fn allows(self, question: &str) -> bool {
+    pub(crate) fn allows(self, question: &str) -> bool {
         match self {
             Self::Given => true,
             Self::Ask => {
@@ -42,11 +42,11 @@ impl Consent {
 }
 
 /// Whether the variable `CI` says that nobody is watching.
-pub fn is_ci() -> bool {
+pub(crate) fn is_ci() -> bool {
     env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&&*value))
 }
 
-pub fn is_root() -> bool {
+pub(crate) fn is_root() -> bool {
     output_of(Command::new("id").arg("-u")).as_deref() == Some("0")
 }
 

@@ -4,10 +4,10 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::ExitStatus;
 
-pub type Result<T, E = TaskError> = std::result::Result<T, E>;
+pub(crate) type Result<T, E = TaskError> = std::result::Result<T, E>;
 
 #[derive(Debug, thiserror::Error)]
-pub enum TaskError {
+pub(crate) enum TaskError {
     #[error("cannot {verb} {}: {source}", path.display())]
     File { verb: &'static str, path: PathBuf, source: io::Error },
     #[error("could not run `{command}`: {source}")]
@@ -77,6 +77,6 @@ pub enum TaskError {
 }
 
 /// Returns a function that wraps an I/O error with what was attempted: `cannot read PATH: …`.
-pub fn cannot(verb: &'static str, path: &Path) -> impl Fn(io::Error) -> TaskError {
+pub(crate) fn cannot(verb: &'static str, path: &Path) -> impl Fn(io::Error) -> TaskError {
     move |source| TaskError::File { verb, path: path.to_owned(), source }
 }

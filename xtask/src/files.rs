@@ -5,25 +5,25 @@ use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub fn read(file: &Path) -> Result<Vec<u8>> {
+pub(crate) fn read(file: &Path) -> Result<Vec<u8>> {
     fs::read(file).map_err(cannot("read", file))
 }
 
-pub fn read_text(file: &Path) -> Result<String> {
+pub(crate) fn read_text(file: &Path) -> Result<String> {
     fs::read_to_string(file).map_err(cannot("read", file))
 }
 
-pub fn write(file: &Path, content: &[u8]) -> Result<()> {
+pub(crate) fn write(file: &Path, content: &[u8]) -> Result<()> {
     fs::write(file, content).map_err(cannot("write", file))
 }
 
 /// Returns the SHA-256 digest of a file's content, in hexadecimal digits.
-pub fn digest(content: &[u8]) -> String {
+pub(crate) fn digest(content: &[u8]) -> String {
     Sha256::digest(content).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Copies a file with its permissions, and creates the folders above the copy.
-pub fn copy(from: &Path, to: &Path) -> Result<()> {
+pub(crate) fn copy(from: &Path, to: &Path) -> Result<()> {
     if let Some(folder) = to.parent() {
         fs::create_dir_all(folder).map_err(cannot("create", folder))?;
     }
@@ -31,7 +31,7 @@ pub fn copy(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// Copies all files in and below a folder into another.
-pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+pub(crate) fn copy_folder(from: &Path, to: &Path) -> Result<()> {
     for file in files_in(from)? {
         copy(&file, &to.join(file.strip_prefix(from).expect("the file is in the folder")))?;
     }
@@ -39,7 +39,7 @@ pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// Removes a folder with its content, if it exists.
-pub fn remove(folder: &Path) -> Result<()> {
+pub(crate) fn remove(folder: &Path) -> Result<()> {
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(cannot("remove", folder))?;
     }
@@ -47,13 +47,13 @@ pub fn remove(folder: &Path) -> Result<()> {
 }
 
 /// Empties a folder, or creates it.
-pub fn empty(folder: &Path) -> Result<()> {
+pub(crate) fn empty(folder: &Path) -> Result<()> {
     remove(folder)?;
     fs::create_dir_all(folder).map_err(cannot("create", folder))
 }
 
 /// Waits until no other process holds this lock file. Dropping the result releases it.
-pub fn lock(path: &Path) -> Result<fs::File> {
+pub(crate) fn lock(path: &Path) -> Result<fs::File> {
     let file = fs::File::create(path).map_err(cannot("create", path))?;
     file.lock().map_err(cannot("lock", path))?;
     Ok(file)
@@ -61,19 +61,19 @@ pub fn lock(path: &Path) -> Result<fs::File> {
 
 /// Creates a folder outside the clone, which is removed when the value is dropped.
 #[cfg(feature = "commands")]
-pub fn temporary_folder() -> Result<tempfile::TempDir> {
+pub(crate) fn temporary_folder() -> Result<tempfile::TempDir> {
     tempfile::tempdir().map_err(cannot("create a folder in", &std::env::temp_dir()))
 }
 
 /// Returns a path that means the same in a child process, which may start in another folder.
-pub fn absolute(path: &Path) -> Result<PathBuf> {
+pub(crate) fn absolute(path: &Path) -> Result<PathBuf> {
     let path = std::path::absolute(path).map_err(cannot("find", path))?;
     // This drops a trailing slash.
     Ok(path.components().collect())
 }
 
 /// Returns the files in a folder and in all folders below it, sorted by path.
-pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>> {
+pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(cannot("read", folder))? {
         let path = entry.map_err(cannot("read", folder))?.path();

@@ -9,7 +9,7 @@ use crate::error::Result;
 use std::process::{Child, Command, Stdio};
 
 /// A running process. Dropping this kills it with all its descendants.
-pub struct ProcessTree {
+pub(crate) struct ProcessTree {
     pub root: Child,
     #[cfg(unix)]
     watchdog: Child,
@@ -17,7 +17,7 @@ pub struct ProcessTree {
 
 impl ProcessTree {
     #[cfg(unix)]
-    pub fn start(command: &mut Command) -> Result<Self> {
+    pub(crate) fn start(command: &mut Command) -> Result<Self> {
         use std::os::unix::process::CommandExt;
 
         let mut shell = Command::new("/bin/sh");
@@ -28,7 +28,7 @@ impl ProcessTree {
     }
 
     #[cfg(windows)]
-    pub fn start(command: &mut Command) -> Result<Self> {
+    pub(crate) fn start(command: &mut Command) -> Result<Self> {
         Ok(Self { root: command.spawn().map_err(|error| cannot_start(command, error))? })
     }
 }

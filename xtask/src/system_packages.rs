@@ -22,7 +22,7 @@ const NO_SERVICES: [&str; 4] =
 
 /// A missing program.
 #[derive(Debug)]
-pub struct Missing {
+pub(crate) struct Missing {
     /// The program, and how to provide it without apt-get.
     advice: &'static str,
     /// The packages that have the program. There are none if apt-get cannot provide it.
@@ -30,13 +30,13 @@ pub struct Missing {
 }
 
 /// Offers to install, all at once, those of the missing programs that apt-get has.
-pub fn offer(missing: &[Missing], consent: Consent) -> Result<()> {
+pub(crate) fn offer(missing: &[Missing], consent: Consent) -> Result<()> {
     let packages: Vec<_> = missing.iter().flat_map(|program| program.packages).copied().collect();
     offer_packages(&["install"], &packages, consent)
 }
 
 /// Offers to install what a list asks for, in lines such as `libgtk-3-0 (>= 3.9) | libgtk-4-1`.
-pub fn offer_dependencies(list: &str, consent: Consent) -> Result<()> {
+pub(crate) fn offer_dependencies(list: &str, consent: Consent) -> Result<()> {
     let dependencies: Vec<_> = list.lines().filter(|line| is_dependency(line)).collect();
     offer_packages(&["satisfy", "--no-remove"], &dependencies, consent)
 }
@@ -70,7 +70,7 @@ fn offer_packages(action: &[&str], packages: &[&str], consent: Consent) -> Resul
 }
 
 /// Fails with advice unless the programs for these needs are installed.
-pub fn require(build_env: &BuildEnv, needs: &[Need]) -> Result<()> {
+pub(crate) fn require(build_env: &BuildEnv, needs: &[Need]) -> Result<()> {
     let missing = find_missing(build_env, needs)?;
     if missing.is_empty() {
         return Ok(());
@@ -79,7 +79,7 @@ pub fn require(build_env: &BuildEnv, needs: &[Need]) -> Result<()> {
 }
 
 /// Puts `etcd` on the PATH of child processes. It needs no privileges, and installs nothing.
-pub fn provide_etcd(build_env: &mut BuildEnv) -> Result<()> {
+pub(crate) fn provide_etcd(build_env: &mut BuildEnv) -> Result<()> {
     if !cfg!(target_os = "linux") || find_on_path("etcd").is_some() {
         return Ok(());
     }
@@ -124,7 +124,7 @@ fn unpack(build_env: &BuildEnv, package: &str, home: &Path) -> Result<()> {
 }
 
 /// Returns the programs that these needs require, and that are not installed.
-pub fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
+pub(crate) fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
     // Being on PATH proves little: macOS has a `javac` without Java, and Windows a `python` without
     // Python.
     let output = |program, argument| output_of(build_env.command(program).arg(argument));
@@ -194,7 +194,7 @@ fn chromium_packages() -> Result<&'static [&'static str]> {
 }
 
 /// Returns the packages of WebKit's driver, which newer systems have renamed, and of a display.
-pub fn webkit_packages(build_env: &BuildEnv) -> &'static [&'static str] {
+pub(crate) fn webkit_packages(build_env: &BuildEnv) -> &'static [&'static str] {
     const RENAMED: &str = "webkitgtk-webdriver";
     let description = output_of(build_env.command("apt-cache").args(["show", RENAMED]));
     let is_renamed = description.is_some_and(|text| !text.is_empty());

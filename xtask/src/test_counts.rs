@@ -5,7 +5,7 @@ use std::ops::AddAssign;
 
 /// Tests that passed and tests that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct TestCounts {
+pub(crate) struct TestCounts {
     pub passed: u64,
     pub failed: u64,
 }
@@ -13,7 +13,7 @@ pub struct TestCounts {
 impl TestCounts {
     /// Parses a line such as `test result: ok. 12 passed; 0 failed; …` (libtest and
     /// wasm-bindgen-test) or `3 passed, 0 failed` (ours). Returns `None` for other lines.
-    pub fn of_line(line: &str) -> Option<Self> {
+    pub(crate) fn of_line(line: &str) -> Option<Self> {
         let line = line.trim();
         let counts = match line.strip_prefix("test result: ") {
             Some(rest) => rest.split_once(". ")?.1,

@@ -13,10 +13,10 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 /// The page's target.
-pub const WASM: &str = "wasm32-unknown-unknown";
+pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
 /// The newest trunk that builds with this project's Rust.
 const TRUNK: &str = "0.21.14";
@@ -40,7 +40,7 @@ const BINDGEN_SOURCES: [&str; 2] = [include_str!("../bindgen/src/main.rs"), BIND
 
 /// A prerequisite of a command or a test step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Need {
+pub(crate) enum Need {
     /// rustfmt and clippy.
     Components,
     /// Rust's standard library for a target.
@@ -80,7 +80,7 @@ pub enum Need {
 }
 
 /// Finds or installs a prerequisite, except for its system packages.
-pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
+pub(crate) fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
     match need {
         Need::Components => provide_components(build_env),
         Need::Target(target) => provide_target(build_env, target),
@@ -120,13 +120,13 @@ fn provide_components(build_env: &BuildEnv) -> Result<()> {
 }
 
 /// Adds Rust's standard library for a target, unless it is installed.
-pub fn provide_target(build_env: &BuildEnv, target: &str) -> Result<()> {
+pub(crate) fn provide_target(build_env: &BuildEnv, target: &str) -> Result<()> {
     let what = format!("Rust's {target} target");
     with_rustup(build_env, &["target", "add", target], &what, || has_target(build_env, target))
 }
 
 /// Whether Rust's standard library for a target is installed.
-pub fn has_target(build_env: &BuildEnv, target: &str) -> bool {
+pub(crate) fn has_target(build_env: &BuildEnv, target: &str) -> bool {
     let mut rustc = build_env.command("rustc");
     let libraries = output_of(rustc.args(["--print", "target-libdir", "--target", target]));
     libraries.is_some_and(|folder| Path::new(&folder).is_dir())
@@ -236,7 +236,7 @@ fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<()> {
 }
 
 /// Compiles [`small_bindgen`], if there is no [`bindgen`], on the cores that `meanwhile` leaves idle.
-pub fn provide_bindgen_during(
+pub(crate) fn provide_bindgen_during(
     build_env: &BuildEnv,
     meanwhile: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
@@ -254,7 +254,7 @@ pub fn provide_bindgen_during(
 /// Returns the path of a program that binds modules. That is the first in the cache of
 /// [`fast_bindgen`], [`small_bindgen`] and the whole [`wasm_bindgen`], which the tests install.
 /// With none, it is where [`small_bindgen`] will be.
-pub fn bindgen(build_env: &BuildEnv) -> Result<PathBuf> {
+pub(crate) fn bindgen(build_env: &BuildEnv) -> Result<PathBuf> {
     let root = &build_env.root;
     for tool in [fast_bindgen(root)?, small_bindgen(root)?, wasm_bindgen(root)?] {
         if tool.is_in(&tool.home()?) {
@@ -266,12 +266,12 @@ pub fn bindgen(build_env: &BuildEnv) -> Result<PathBuf> {
 
 /// Returns a digest of the sources of [`small_bindgen`]. Its version is wasm-bindgen's, and so does
 /// not tell two of our releases apart.
-pub fn bindgen_digest() -> String {
+pub(crate) fn bindgen_digest() -> String {
     digest(BINDGEN_SOURCES.concat().as_bytes())[..8].to_owned()
 }
 
 /// Starts compiling [`fast_bindgen`] on idle cores, unless it exists.
-pub fn start_fast_bindgen(build_env: &BuildEnv) -> Result<Option<Background>> {
+pub(crate) fn start_fast_bindgen(build_env: &BuildEnv) -> Result<Option<Background>> {
     let tool = fast_bindgen(&build_env.root)?;
     if tool.is_in(&tool.home()?) {
         return Ok(None);

@@ -58,7 +58,7 @@ pub fn unpack(path: &str, bytes: &[u8]) -> Vec<TextFile> {
 }
 
 /// Like [`unpack`], with a limit on the bytes that are inflated, whether or not they are text.
-pub fn unpack_within(path: &str, bytes: &[u8], room: usize) -> Vec<TextFile> {
+pub(crate) fn unpack_within(path: &str, bytes: &[u8], room: usize) -> Vec<TextFile> {
     let mut unpacker = Unpacker { files: Vec::new(), room, text_bytes: 0 };
     if unpacker.add(path, bytes, 0).is_err() {
         unpacker.files.clear();

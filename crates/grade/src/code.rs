@@ -6,15 +6,15 @@
 use raftbank_bank::base::base64url;
 use raftbank_sim::sim::run::link::{self, LinkError, MAX_INFLATED, Packed};
 
-pub const PREFIX: &str = "2.";
+pub(crate) const PREFIX: &str = "2.";
 
 /// Whether base64url has this character.
-pub fn is_letter(byte: u8) -> bool {
+pub(crate) fn is_letter(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_')
 }
 
 /// Returns the text in a code. Whatever follows the end of a compressed one is ignored.
-pub fn read(code: &str) -> Result<String, LinkError> {
+pub(crate) fn read(code: &str) -> Result<String, LinkError> {
     let Some(letters) = code.strip_prefix(PREFIX) else {
         return match link::unpack(code) {
             Ok(Packed::Plain(text)) if !text.is_empty() => Ok(text),
@@ -28,7 +28,7 @@ pub fn read(code: &str) -> Result<String, LinkError> {
 
 /// Returns the number of letters, from the start of these, that make up one compressed text.
 /// It gives up on a text that is suspiciously large for its code, so that a search stays quick.
-pub fn length(letters: &str) -> Result<usize, LinkError> {
+pub(crate) fn length(letters: &str) -> Result<usize, LinkError> {
     const RATIO_MAX: usize = 64;
     let limit = letters.len().saturating_mul(RATIO_MAX).min(MAX_INFLATED);
     unpack(letters, limit).map(|(_, length)| length)

@@ -11,10 +11,10 @@ use raftbank_sim::trace::{EventId, EventKind};
 
 /// The most that playing one lesson, or replaying one solution, may cost: a few seconds. Doing
 /// nothing for the course's longest time limit costs a fiftieth of it.
-pub const JOB_MAX: u64 = 1_000_000;
+pub(crate) const JOB_MAX: u64 = 1_000_000;
 
 /// The number of bytes that are unpacked and parsed in the time of a step.
-pub const BYTES_PER_STEP: u64 = 64;
+pub(crate) const BYTES_PER_STEP: u64 = 64;
 
 const HASHES_PER_STEP: u64 = 16;
 
@@ -28,14 +28,14 @@ const FORGERY_HASHES_MAX: u64 = 1 << 18;
 const SIGNATURE: u64 = 25;
 
 /// The cost of a `why` statement, which may search the whole trace.
-pub const WHY: u64 = 300;
+pub(crate) const WHY: u64 = 300;
 
 /// The cost of setting up or copying a world.
-pub const NEW_WORLD: u64 = 200;
+pub(crate) const NEW_WORLD: u64 = 200;
 
 /// The cost of one run so far.
 #[derive(Clone, Debug, Default)]
-pub struct Meter {
+pub(crate) struct Meter {
     total: u64,
     last_event: EventId,
     /// The sum of the times at which the mining servers finish their slices. A new slice changes it.
@@ -45,20 +45,20 @@ pub struct Meter {
 
 impl Meter {
     /// Starts measuring at a simulation's present moment.
-    pub fn after(simulation: &Simulation) -> Self {
+    pub(crate) fn after(simulation: &Simulation) -> Self {
         Self { last_event: simulation.trace().last_id(), ..Self::default() }
     }
 
-    pub fn starting_at(total: u64) -> Self {
+    pub(crate) fn starting_at(total: u64) -> Self {
         Self { total, ..Self::default() }
     }
 
-    pub fn total(&self) -> u64 {
+    pub(crate) fn total(&self) -> u64 {
         self.total
     }
 
     /// Adds the cost of the step that was just made, and takes it from `steps`.
-    pub fn charge(&mut self, simulation: Option<&Simulation>, steps: &mut u64) {
+    pub(crate) fn charge(&mut self, simulation: Option<&Simulation>, steps: &mut u64) {
         let cost = 1 + simulation.map_or(0, |simulation| self.extra_cost(simulation));
         self.total += cost;
         *steps = steps.saturating_sub(cost);

@@ -4,7 +4,7 @@ use crate::{FILES_MAX, UNPACKED_BYTES_MAX};
 use raftbank_input::{self as input, InputError};
 
 /// The most bytes of a ZIP file or a mailbox, which is held in memory with its pictures.
-pub const CONTAINER_BYTES_MAX: usize = 512 << 20;
+pub(crate) const CONTAINER_BYTES_MAX: usize = 512 << 20;
 
 /// The reason why a file cannot be searched for links.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -15,7 +15,7 @@ const PICTURE_LETTERS: usize = 24;
 const ONLY_LINKS: &str = "It is not text, and only the links that stand plainly in it were read.";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     Zip,
     /// A picture, a video or a sound.
     Picture,
@@ -24,13 +24,13 @@ pub enum Kind {
 }
 
 /// The text of a file, and a sentence for the user if it may be garbled or incomplete.
-pub struct Extract {
+pub(crate) struct Extract {
     pub text: String,
     pub note: Option<&'static str>,
 }
 
 impl Kind {
-    pub fn of(bytes: &[u8]) -> Self {
+    pub(crate) fn of(bytes: &[u8]) -> Self {
         let head = &bytes[..bytes.len().min(HEAD_BYTES)];
         let is_header =
             |line| mime::HIDDEN_FIELDS.iter().any(|name| mime::field(line, name).is_some());
@@ -73,7 +73,7 @@ pub fn read_needed(mut file: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-pub fn extract(bytes: &[u8]) -> Result<Extract, DecodeError> {
+pub(crate) fn extract(bytes: &[u8]) -> Result<Extract, DecodeError> {
     match Kind::of(bytes) {
         Kind::Picture => Err(DecodeError::Picture),
         Kind::SavedMail => of_mail(bytes),

@@ -8,11 +8,11 @@ use crate::link_row::{LinkRow, Student};
 use raftbank_engine::scenario::HandIn;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const SEPARATORS: [char; 2] = ['/', '\\'];
+pub(crate) const SEPARATORS: [char; 2] = ['/', '\\'];
 
 /// A student's folder, or the files and folders that a platform has named after one student.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Folder<'a> {
+pub(crate) struct Folder<'a> {
     /// The path of the folder around it.
     parent: &'a str,
     /// The student, as the path names them.
@@ -38,7 +38,7 @@ struct Siblings {
 }
 
 /// Returns the student's folder of each link, if it is in one.
-pub fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
+pub(crate) fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
     let mut folders: BTreeMap<Folder, Authors> = BTreeMap::new();
     for link in links {
         let account = of_platform(&link.row.source);
@@ -75,7 +75,7 @@ pub fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
 
 /// Whether one download has two of these folders. Moodle numbers the students anew for each
 /// assignment, so the accounts of different downloads cannot be compared.
-pub fn are_of_several_accounts<'a>(folders: impl Iterator<Item = Folder<'a>>) -> bool {
+pub(crate) fn are_of_several_accounts<'a>(folders: impl Iterator<Item = Folder<'a>>) -> bool {
     let accounts: BTreeSet<_> = folders.filter(|folder| folder.account.is_some()).collect();
     let downloads: BTreeSet<_> = accounts.iter().map(|folder| folder.parent).collect();
     accounts.len() > downloads.len()

@@ -7,7 +7,7 @@
 use raftbank_engine::scenario::library::{self, Entry};
 
 /// Returns the lesson whose text once had this fingerprint.
-pub fn lesson_with_former_text(fingerprint: &str) -> Option<&'static Entry> {
+pub(crate) fn lesson_with_former_text(fingerprint: &str) -> Option<&'static Entry> {
     let (_, name) = FINGERPRINTS.iter().find(|(former, _)| *former == fingerprint)?;
     library::find(name)
 }

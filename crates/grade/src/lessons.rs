@@ -13,14 +13,14 @@ use std::rc::Rc;
 
 /// The reason why a result is not there yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pending {
+pub(crate) enum Pending {
     /// The slice is used up.
     Steps,
     /// The text of a lesson of the course has not been supplied.
     Text,
 }
 
-pub struct Lessons {
+pub(crate) struct Lessons {
     /// The most that a foreign lesson or a solution may cost.
     pub cost_max: u64,
     wanted: Vec<&'static Entry>,
@@ -62,18 +62,18 @@ impl Default for Lessons {
 }
 
 impl Lessons {
-    pub fn wanted(&self) -> &[&'static Entry] {
+    pub(crate) fn wanted(&self) -> &[&'static Entry] {
         &self.wanted
     }
 
     /// Asks for a lesson's text, unless it is there.
-    pub fn want(&mut self, entry: &'static Entry) {
+    pub(crate) fn want(&mut self, entry: &'static Entry) {
         if !self.texts.contains_key(entry.name) && !self.wanted.contains(&entry) {
             self.wanted.push(entry);
         }
     }
 
-    pub fn supply(&mut self, entry: &Entry, text: Result<&str, &str>) {
+    pub(crate) fn supply(&mut self, entry: &Entry, text: Result<&str, &str>) {
         self.wanted.retain(|wanted| wanted.name != entry.name);
         let text = text.map_err(|why| GradeError::Unavailable(why.to_owned()));
         self.texts.entry(entry.name).or_insert_with(|| Ok(Scenario::parse(text?)?));
@@ -81,7 +81,7 @@ impl Lessons {
 
     /// Plays a lesson for marking answers of this revision. Those of the course are right on every
     /// revision, and its texts are written for the current one.
-    pub fn play(
+    pub(crate) fn play(
         &mut self,
         lesson: &Lesson,
         revision: Revision,
@@ -96,7 +96,7 @@ impl Lessons {
 
     /// Replays the solution of `work`, whose JSON has this digest. The verdict is that of
     /// [`Regrading`](raftbank_engine::scenario::Regrading), but the jobs are shared and limited.
-    pub fn solve(
+    pub(crate) fn solve(
         &mut self,
         work: &Work,
         solution: &Submission,

@@ -5,7 +5,7 @@ use crate::work::Link;
 use raftbank_engine::scenario::HandIn;
 
 /// The result of one link, or the place of a link that is missing.
-pub struct LinkRow {
+pub(crate) struct LinkRow {
     /// The result, without the notes that compare it with others.
     pub row: Row,
     pub link: Option<Link>,
@@ -18,14 +18,14 @@ pub struct LinkRow {
 
 /// The author of a row, as far as its links can tell.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub enum Student<'a> {
+pub(crate) enum Student<'a> {
     /// The name, without case and spacing.
     Named(String),
     Nameless(Option<&'a Link>),
 }
 
 impl<'a> Student<'a> {
-    pub fn of(row: &Row, link: Option<&'a Link>) -> Self {
+    pub(crate) fn of(row: &Row, link: Option<&'a Link>) -> Self {
         match HandIn::comparable_name(&row.name) {
             name if name.is_empty() => Self::Nameless(link),
             name => Self::Named(name),
@@ -34,12 +34,12 @@ impl<'a> Student<'a> {
 }
 
 impl LinkRow {
-    pub fn has_work(&self) -> bool {
+    pub(crate) fn has_work(&self) -> bool {
         self.link.as_ref().is_some_and(Link::has_work)
     }
 
     /// Returns the link's author. An unreadable link names none.
-    pub fn student(&self) -> Option<Student<'_>> {
+    pub(crate) fn student(&self) -> Option<Student<'_>> {
         let is_known = !self.row.name.is_empty() || !self.row.lessons().is_empty();
         is_known.then(|| Student::of(&self.row, self.link.as_ref()))
     }

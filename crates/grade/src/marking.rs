@@ -16,7 +16,7 @@ use std::sync::Arc;
 const COSTLY_JOBS_MAX: u64 = 2;
 
 /// A link that is being graded.
-pub struct Marking {
+pub(crate) struct Marking {
     /// The work that is left, each with the digest of its solution.
     remaining: VecDeque<(Work, Hash)>,
     graded: Vec<GradedLesson>,
@@ -27,7 +27,7 @@ pub struct Marking {
 
 impl Marking {
     /// Starts grading, and asks for the texts that it will need.
-    pub fn new(contents: Contents, lessons: &mut Lessons) -> Self {
+    pub(crate) fn new(contents: Contents, lessons: &mut Lessons) -> Self {
         let mut remaining = Vec::new();
         let mut graded = Vec::new();
         for work in contents.works {
@@ -48,7 +48,7 @@ impl Marking {
     }
 
     /// Grades on. At the end, returns the lessons in the course's order.
-    pub fn advance(
+    pub(crate) fn advance(
         &mut self,
         lessons: &mut Lessons,
         steps: &mut u64,
@@ -147,7 +147,7 @@ impl Marking {
 }
 
 /// Reports a lesson that was not played. Only one of the course then has a name.
-pub fn unreadable_entry(entry: Option<&Entry>, why: &dyn Display) -> GradedLesson {
+pub(crate) fn unreadable_entry(entry: Option<&Entry>, why: &dyn Display) -> GradedLesson {
     let unknown = (GradedLesson::UNKNOWN, "Unknown lesson");
     let (name, title) = entry.map_or(unknown, |entry| (entry.name, entry.title));
     unreadable(name.to_owned(), title.to_owned(), why)

@@ -9,7 +9,7 @@ use crate::{GradedLesson, Row, State, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A row of the table, and the links with work that it stands for.
-pub struct MergedRow<'a> {
+pub(crate) struct MergedRow<'a> {
     pub row: Row,
     pub links: BTreeSet<&'a Link>,
     /// The files of its student's folder that the row does not name. Each gets a remark.
@@ -27,7 +27,7 @@ enum Submission<'a> {
 
 /// Returns a row for each submission. One with the work of several students is a list, in which
 /// each link keeps its row. So does each link of a submission that is still being graded.
-pub fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
+pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
     let folders = folders::of(links);
     let mut submissions: BTreeMap<Submission, Vec<usize>> = BTreeMap::new();
     for (position, (link, folder)) in links.iter().zip(&folders).enumerate() {
@@ -72,7 +72,7 @@ fn take_extras<'a>(positions: &mut Vec<usize>, links: &'a [LinkRow]) -> Vec<&'a 
 }
 
 /// Returns the positions of each student's graded rows.
-pub fn by_student(rows: &[MergedRow]) -> Vec<Vec<usize>> {
+pub(crate) fn by_student(rows: &[MergedRow]) -> Vec<Vec<usize>> {
     let students = by_name(rows).into_iter().flat_map(|named| {
         let rows_per_student = if are_namesakes(&named, rows) { 1 } else { named.len() };
         Vec::from_iter(named.chunks(rows_per_student).map(<[usize]>::to_vec))
@@ -81,12 +81,12 @@ pub fn by_student(rows: &[MergedRow]) -> Vec<Vec<usize>> {
 }
 
 /// Whether a course platform has two of these rows from different students.
-pub fn are_namesakes(positions: &[usize], rows: &[MergedRow]) -> bool {
+pub(crate) fn are_namesakes(positions: &[usize], rows: &[MergedRow]) -> bool {
     folders::are_of_several_accounts(positions.iter().filter_map(|position| rows[*position].folder))
 }
 
 /// Returns the positions of the graded rows with each name.
-pub fn by_name(rows: &[MergedRow]) -> Vec<Vec<usize>> {
+pub(crate) fn by_name(rows: &[MergedRow]) -> Vec<Vec<usize>> {
     let mut students: BTreeMap<Student, Vec<usize>> = BTreeMap::new();
     for (position, MergedRow { row, links, .. }) in rows.iter().enumerate() {
         if !row.lessons().is_empty() {
@@ -97,7 +97,7 @@ pub fn by_name(rows: &[MergedRow]) -> Vec<Vec<usize>> {
 }
 
 /// Returns the first of these rows that is graded, with the lessons of them all.
-pub fn joined(rows: &[&Row]) -> Row {
+pub(crate) fn joined(rows: &[&Row]) -> Row {
     let first = rows.iter().find(|row| !row.lessons().is_empty());
     let Some(&first) = first else { return rows[0].clone() };
     let mut lessons: Vec<GradedLesson> = Vec::new();

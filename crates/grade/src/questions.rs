@@ -31,7 +31,7 @@ pub struct QuestionTally {
 
 /// The questions of one lesson.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Quiz {
+pub(crate) struct Quiz {
     /// The pair of an address that opens the lesson.
     address: Arc<str>,
     steps: Vec<AskingStep>,
@@ -45,7 +45,7 @@ struct AskingStep {
 }
 
 /// Returns the questions that somebody has answered or skipped, most often missed first.
-pub fn tally(rows: &[MergedRow]) -> Vec<QuestionTally> {
+pub(crate) fn tally(rows: &[MergedRow]) -> Vec<QuestionTally> {
     let mut tallies = BTreeMap::new();
     for student in merge::by_student(rows) {
         let own: Vec<&Row> = student.iter().map(|row| &rows[*row].row).collect();
@@ -111,7 +111,7 @@ impl QuestionTally {
 }
 
 impl Quiz {
-    pub fn of(lesson: &PreparedLesson, address: &str) -> Self {
+    pub(crate) fn of(lesson: &PreparedLesson, address: &str) -> Self {
         let steps = (1..).zip(lesson.steps()).filter_map(|(number, shown)| {
             let question = shown.step.question.clone()?;
             Some(AskingStep { number, sentence: shown.step.sentence.clone(), question })
@@ -119,7 +119,7 @@ impl Quiz {
         Self { address: address.into(), steps: steps.collect() }
     }
 
-    pub fn marks(&self, answers: &[Option<FirstAnswer>]) -> Vec<Mark> {
+    pub(crate) fn marks(&self, answers: &[Option<FirstAnswer>]) -> Vec<Mark> {
         let marks = self.steps.iter().zip(answers).map(|(step, answer)| {
             answer.map_or(Mark::Unanswered, |answer| step.question.mark(answer.chosen))
         });

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const NAMED_MAX: usize = 3;
 
 /// Returns the rows with their notes, and with the result that counts for a student who has several.
-pub fn noted(merged: &[MergedRow]) -> Vec<Row> {
+pub(crate) fn noted(merged: &[MergedRow]) -> Vec<Row> {
     let mut rows: Vec<Row> = merged.iter().map(|merged| merged.row.clone()).collect();
     for (row, note) in rows.iter_mut().zip(same_links(merged)) {
         if let Some(note) = note {
@@ -50,7 +50,7 @@ pub fn noted(merged: &[MergedRow]) -> Vec<Row> {
 }
 
 /// Returns a remark for each lesson that these rows have in several wordings.
-pub fn wordings<'a>(rows: impl Iterator<Item = &'a Row>) -> Vec<String> {
+pub(crate) fn wordings<'a>(rows: impl Iterator<Item = &'a Row>) -> Vec<String> {
     let mut names: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
     for lesson in rows.flat_map(Row::lessons) {
         if let Some(outline) = lesson.outline {

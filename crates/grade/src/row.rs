@@ -225,7 +225,7 @@ impl GradedLesson {
 }
 
 impl Totals {
-    pub fn of(lessons: &[GradedLesson]) -> Self {
+    pub(crate) fn of(lessons: &[GradedLesson]) -> Self {
         let mut totals = Self::default();
         for lesson in lessons {
             totals.right += lesson.right();

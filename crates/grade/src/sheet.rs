@@ -35,7 +35,7 @@ struct Column {
     cells: Vec<String>,
 }
 
-pub fn table(rows: &[Row]) -> Table {
+pub(crate) fn table(rows: &[Row]) -> Table {
     let mut columns = vec![
         Column::new("link", rows, |row| row.source.clone()),
         Column::new("name", rows, |row| row.name.clone()),
@@ -78,7 +78,7 @@ fn origin(row: &Row) -> String {
 }
 
 /// Writes the CSV. `by_lesson` adds the solved challenges, and the columns of each lesson.
-pub fn csv(rows: &[Row], by_lesson: bool) -> String {
+pub(crate) fn csv(rows: &[Row], by_lesson: bool) -> String {
     let records: Vec<_> = rows.iter().map(first_cells).collect();
     let first = FIRST_COLUMNS.iter().enumerate().map(|(position, heading)| Column {
         heading: (*heading).to_owned(),

@@ -21,7 +21,7 @@ const STEPS_MAX: u64 = 2_000_000;
 const STEPS_MAX_UNSLICED: u64 = 200_000;
 
 /// The part of a played lesson that grading needs.
-pub struct Task {
+pub(crate) struct Task {
     /// The lesson of the course that this is.
     pub entry: Option<&'static Entry>,
     pub title: String,
@@ -39,13 +39,13 @@ pub struct Task {
 
 /// The result of a job, and the cost of getting it.
 #[derive(Clone)]
-pub struct Finished<T> {
+pub(crate) struct Finished<T> {
     pub result: Result<T, GradeError>,
     pub cost: u64,
 }
 
 /// A lesson that is being played, to make a [`Task`] of it.
-pub struct Playing {
+pub(crate) struct Playing {
     entry: Option<&'static Entry>,
     /// The pair of an address that opens the lesson.
     address: String,
@@ -68,7 +68,7 @@ enum Stage {
 }
 
 /// A solution on its way to a verdict.
-pub enum Solving {
+pub(crate) enum Solving {
     Replaying { grading: Box<Grading>, meter: Meter },
     Done(Finished<Verdict>),
 }
@@ -76,7 +76,7 @@ pub enum Solving {
 impl Task {
     /// Returns the name in the table. The fingerprint comes first, so that no title can pass for a
     /// lesson of the course.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         let own = || format!("[{}] {}", self.fingerprint, raftbank_bank::base::quote(&self.title));
         self.entry.map_or_else(own, |entry| entry.name.to_owned())
     }
@@ -88,20 +88,20 @@ impl Task {
 
     /// Returns a sentence if this is an altered challenge under the course's name, which is never
     /// solved.
-    pub fn objection(&self) -> Option<String> {
+    pub(crate) fn objection(&self) -> Option<String> {
         self.difference.map(|why| format!("it is named like a challenge of the course, but {why}"))
     }
 }
 
 impl Playing {
     /// Starts playing a lesson of the course, whose cost is not limited.
-    pub fn course(entry: &'static Entry, scenario: Scenario) -> Self {
+    pub(crate) fn course(entry: &'static Entry, scenario: Scenario) -> Self {
         let address = format!("lesson={}", entry.name);
         Self { entry: Some(entry), ..Self::new(scenario, address, STEPS_MAX, u64::MAX) }
     }
 
     /// Starts playing a lesson that came in a link.
-    pub fn foreign(
+    pub(crate) fn foreign(
         scenario: Scenario,
         text: &str,
         outline: Hash,
@@ -143,7 +143,7 @@ impl Playing {
     }
 
     /// Plays on. Returns `None` if the slice is used up first.
-    pub fn advance(&mut self, steps: &mut u64) -> Option<Finished<Rc<Task>>> {
+    pub(crate) fn advance(&mut self, steps: &mut u64) -> Option<Finished<Rc<Task>>> {
         let paid = self.unpaid.min(*steps);
         self.unpaid -= paid;
         *steps -= paid;
@@ -203,7 +203,7 @@ impl Playing {
 }
 
 impl Solving {
-    pub fn new(task: &Task, solution: &Submission, steps: &mut u64) -> Self {
+    pub(crate) fn new(task: &Task, solution: &Submission, steps: &mut u64) -> Self {
         *steps = steps.saturating_sub(cost::NEW_WORLD);
         match task.grading(solution) {
             Ok(grading) => {
@@ -215,7 +215,7 @@ impl Solving {
     }
 
     /// Replays on. Returns `None` if the slice is used up first.
-    pub fn advance(&mut self, cost_max: u64, steps: &mut u64) -> Option<Finished<Verdict>> {
+    pub(crate) fn advance(&mut self, cost_max: u64, steps: &mut u64) -> Option<Finished<Verdict>> {
         loop {
             let (grading, meter) = match self {
                 Self::Done(finished) => return Some(finished.clone()),

@@ -17,7 +17,7 @@ const LESSON_BYTES_MAX: usize = 512 << 10;
 
 /// The values in a link that matter for grading. All but `lesson` are codes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Link {
+pub(crate) struct Link {
     pub homework: Option<String>,
     pub lesson: Option<String>,
     pub run: Option<String>,
@@ -26,7 +26,7 @@ pub struct Link {
 }
 
 /// The contents of a link.
-pub struct Contents {
+pub(crate) struct Contents {
     pub name: String,
     pub works: Vec<Result<Work, Rejected>>,
     /// The size of the unpacked codes.
@@ -34,7 +34,7 @@ pub struct Contents {
 }
 
 /// A student's work on one lesson.
-pub struct Work {
+pub(crate) struct Work {
     pub lesson: Lesson,
     /// The engine revision of the answers, or else the newest that the solution may have.
     pub revision: Revision,
@@ -44,13 +44,13 @@ pub struct Work {
 }
 
 /// A lesson as a link gives it.
-pub enum Lesson {
+pub(crate) enum Lesson {
     Course(&'static Entry),
     Text(Rc<str>),
 }
 
 /// Work that counts for nothing, whatever playing its lesson would show.
-pub struct Rejected {
+pub(crate) struct Rejected {
     /// The lesson, if it is one of the course.
     pub entry: Option<&'static Entry>,
     pub why: GradeError,
@@ -58,20 +58,20 @@ pub struct Rejected {
 
 impl Link {
     /// Whether it has a code that may hold a student's work.
-    pub fn has_work(&self) -> bool {
+    pub(crate) fn has_work(&self) -> bool {
         self.homework.is_some() || self.work.is_some() || self.solution.is_some()
     }
 
-    pub fn has_lesson(&self) -> bool {
+    pub(crate) fn has_lesson(&self) -> bool {
         self.homework.is_some() || self.lesson.is_some() || self.run.is_some()
     }
 
     /// Whether this link is the other one, or what is left of that after a cut.
-    pub fn is_start_of(&self, other: &Self) -> bool {
+    pub(crate) fn is_start_of(&self, other: &Self) -> bool {
         other.joined().starts_with(&self.joined())
     }
 
-    pub fn is_start_of_any(&self, others: &BTreeSet<Self>) -> bool {
+    pub(crate) fn is_start_of_any(&self, others: &BTreeSet<Self>) -> bool {
         others.range(self..).next().is_some_and(|next| self.is_start_of(next))
     }
 
@@ -80,7 +80,7 @@ impl Link {
         values.into_iter().flatten().map(String::as_str).collect()
     }
 
-    pub fn open(&self) -> Result<Contents, GradeError> {
+    pub(crate) fn open(&self) -> Result<Contents, GradeError> {
         match &self.homework {
             Some(code) => open_homework(code),
             None => self.open_one_lesson(),

@@ -11,7 +11,7 @@ const COMMENT_LENGTH: usize = 32;
 const ENTRY_POSITION: usize = 42;
 const NAME: usize = 46;
 
-pub struct Record {
+pub(crate) struct Record {
     pub name: String,
     pub position: u64,
     /// The position of the entry that it describes.
@@ -21,7 +21,7 @@ pub struct Record {
 }
 
 /// Returns the records from this position on.
-pub fn records(file: &[u8], first: u64) -> Vec<Record> {
+pub(crate) fn records(file: &[u8], first: u64) -> Vec<Record> {
     let next = |record: &Record| record_at(file, record.position + record.length);
     std::iter::successors(record_at(file, first), next).collect()
 }

@@ -80,30 +80,30 @@ pub(super) struct DiagramBuilder {
 
 impl DiagramBuilder {
     /// Creates an empty diagram with one lane for each server.
-    pub fn new(servers: usize) -> Self {
+    pub(crate) fn new(servers: usize) -> Self {
         let diagram = Diagram { lanes: vec![Vec::new(); servers], ..Diagram::default() };
         Self { diagram, ..Self::default() }
     }
 
     /// Starts a new run, discarding the in-flight messages of the previous one.
-    pub fn begin_run(&mut self) {
+    pub(crate) fn begin_run(&mut self) {
         self.in_flight.clear();
         self.numbered.clear();
         self.commit = 0;
         self.begins_run = true;
     }
 
-    pub fn finish(self) -> Diagram {
+    pub(crate) fn finish(self) -> Diagram {
         self.diagram
     }
 
     /// Records that a server's process started, in an unknown role.
-    pub fn boot(&mut self, event: &Event) {
+    pub(crate) fn boot(&mut self, event: &Event) {
         self.set_role(event, Role::Unknown, 0);
     }
 
     /// Adds the next event.
-    pub fn observe(&mut self, event: &Event) {
+    pub(crate) fn observe(&mut self, event: &Event) {
         // The roles of the previous run end where this one begins.
         if std::mem::take(&mut self.begins_run) {
             let unknown = Stretch { from: event.into(), role: Role::Unknown, term: 0 };

@@ -54,7 +54,7 @@ struct ChainCopy {
 
 impl Checker {
     /// Creates a checker for nodes that have only the genesis block.
-    pub fn new(record: &Record) -> Self {
+    pub(crate) fn new(record: &Record) -> Self {
         let chains = record.servers(Time::ZERO).map(|(id, state)| {
             let opening = state.balances.iter().map(|(id, amount)| (*id, i128::from(*amount)));
             let balances = opening.collect();
@@ -63,13 +63,13 @@ impl Checker {
         Self { chains: chains.collect(), violations: Vec::new() }
     }
 
-    pub fn violations(&self) -> &[Violation] {
+    pub(crate) fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
     /// Checks a node after it has handled a message or a timer. The [`Record`], which is the
     /// history of all blocks and servers, must already include that step.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         server: ServerId,
         node: &Node,

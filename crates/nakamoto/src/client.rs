@@ -38,13 +38,13 @@ struct OpenRequest {
 }
 
 impl Client {
-    pub fn new(server: ServerId, servers: u8, retry: Span) -> Self {
+    pub(crate) fn new(server: ServerId, servers: u8, retry: Span) -> Self {
         Self { servers, retry, server, open: Map::new(), queued: VecDeque::new() }
     }
 
     /// Queues a request, which [`Client::wake`] sends. `via` is the server that the user chose for
     /// it, if any.
-    pub fn submit(
+    pub(crate) fn submit(
         &mut self,
         id: RequestId,
         operation: Operation,
@@ -61,7 +61,12 @@ impl Client {
     }
 
     /// Handles a server's message. Returns the reply if it answers an open request.
-    pub fn receive(&mut self, from: ServerId, message: &Message, now: Time) -> Option<Reply> {
+    pub(crate) fn receive(
+        &mut self,
+        from: ServerId,
+        message: &Message,
+        now: Time,
+    ) -> Option<Reply> {
         match *message {
             Message::Accepted(id) => {
                 // The first server that accepts a payment keeps it. Each of its answers renews the
@@ -86,12 +91,12 @@ impl Client {
         }
     }
 
-    pub fn next_wake(&self) -> Option<Time> {
+    pub(crate) fn next_wake(&self) -> Option<Time> {
         self.open.values().map(|open| open.due).min()
     }
 
     /// Sends the requests that are due.
-    pub fn wake(&mut self, now: Time, sends: &mut Vec<(Endpoint, Message)>) {
+    pub(crate) fn wake(&mut self, now: Time, sends: &mut Vec<(Endpoint, Message)>) {
         for open in self.open.values_mut().filter(|open| open.due <= now) {
             if open.attempts_left == 0 {
                 // The server has stayed silent, so the next one is tried.

@@ -25,7 +25,7 @@ pub(crate) struct HashRate {
 impl HashRate {
     /// Returns the rate of a miner with `part` of `whole` of a network's hash rate, if the network
     /// finds a block of this difficulty once per `interval` on average.
-    pub fn share(interval: Span, difficulty: u8, part: u64, whole: u64) -> Self {
+    pub(crate) fn share(interval: Span, difficulty: u8, part: u64, whole: u64) -> Self {
         // A block takes `2^difficulty` attempts on average, and `interval` is in microseconds.
         Self { attempt_ns: interval.0 * 1000 * whole / (part << difficulty), is_staggered: false }
     }
@@ -37,12 +37,12 @@ impl HashRate {
     /// always waited that long, it would find too few blocks in a row. With the random part, the
     /// time between its blocks has an exponential distribution, to within one part in
     /// `2^difficulty`.
-    pub fn staggered(self) -> Self {
+    pub(crate) fn staggered(self) -> Self {
         Self { is_staggered: true, ..self }
     }
 
     /// Returns the number of attempts that are complete after this time.
-    pub fn attempts_in(self, span: Span) -> u64 {
+    pub(crate) fn attempts_in(self, span: Span) -> u64 {
         span.0 * 1000 / self.attempt_ns
     }
 
@@ -71,14 +71,14 @@ pub(crate) struct Mining {
 }
 
 impl Mining {
-    pub fn start(rate: HashRate, nonce: u64, candidate: Candidate, now: Time) -> Self {
+    pub(crate) fn start(rate: HashRate, nonce: u64, candidate: Candidate, now: Time) -> Self {
         let mut miner = Miner::starting_at(candidate, nonce);
         miner.attempt(SLICE_MIN);
         Self { rate, started_at: now, first_nonce: nonce, miner, earlier: 0, slice: SLICE_MIN }
     }
 
     /// Mines another candidate from now on.
-    pub fn replace(&mut self, candidate: Candidate, now: Time) {
+    pub(crate) fn replace(&mut self, candidate: Candidate, now: Time) {
         self.earlier = self.rate.attempts_in(now.since(self.started_at));
         self.miner = Miner::starting_at(candidate, self.nonce(now));
         self.slice = SLICE_MIN;
@@ -86,21 +86,21 @@ impl Mining {
     }
 
     /// Returns the nonce that is being tried at this time.
-    pub fn nonce(&self, now: Time) -> u64 {
+    pub(crate) fn nonce(&self, now: Time) -> u64 {
         self.first_nonce + self.rate.attempts_in(now.since(self.started_at))
     }
 
-    pub fn candidate(&self) -> &Candidate {
+    pub(crate) fn candidate(&self) -> &Candidate {
         self.miner.candidate()
     }
 
     /// Returns the time at which the current slice ends, with or without a block.
-    pub fn due(&self) -> Time {
+    pub(crate) fn due(&self) -> Time {
         self.started_at + self.rate.duration(self.earlier + self.miner.attempts_made())
     }
 
     /// Returns the block if the slice has ended with one, and otherwise searches the next slice.
-    pub fn finish_slice(&mut self) -> Option<Block> {
+    pub(crate) fn finish_slice(&mut self) -> Option<Block> {
         let found_so_far = self.miner.attempt(0);
         if let Some(found) = found_so_far {
             let block = self.candidate().clone().into_block(found.nonce);

@@ -65,7 +65,7 @@ struct Flight {
 
 impl Network {
     /// Starts one node for each configuration, and one client for each account.
-    pub fn new(
+    pub(crate) fn new(
         configs: &[NodeConfig],
         opening: &Ledger,
         links: channel::Settings,
@@ -102,33 +102,33 @@ impl Network {
     }
 
     /// Makes a new network check the invariants after every event.
-    pub fn checked(self) -> Self {
+    pub(crate) fn checked(self) -> Self {
         Self { checker: Some(Checker::new(&self.record)), ..self }
     }
 
-    pub fn now(&self) -> Time {
+    pub(crate) fn now(&self) -> Time {
         self.now
     }
 
-    pub fn record(&self) -> &Record {
+    pub(crate) fn record(&self) -> &Record {
         &self.record
     }
 
-    pub fn node(&self, id: ServerId) -> &Node {
+    pub(crate) fn node(&self, id: ServerId) -> &Node {
         &self.machines[&id].node
     }
 
-    pub fn violations(&self) -> &[Violation] {
+    pub(crate) fn violations(&self) -> &[Violation] {
         self.checker.as_ref().map_or(&[], Checker::violations)
     }
 
-    pub fn submit(&mut self, id: RequestId, operation: Operation, via: Option<ServerId>) {
+    pub(crate) fn submit(&mut self, id: RequestId, operation: Operation, via: Option<ServerId>) {
         self.record.add_request(id, operation, via, self.now);
         self.ask(id, operation, via);
     }
 
     /// Executes a fault of servers or links, or the end of one. Returns false for any other action.
-    pub fn act(&mut self, action: ActionKind<'_>) -> bool {
+    pub(crate) fn act(&mut self, action: ActionKind<'_>) -> bool {
         match action {
             ActionKind::Crash { server }
             | ActionKind::Stop { server }
@@ -153,7 +153,7 @@ impl Network {
     }
 
     /// Makes a server announce its tip now.
-    pub fn announce(&mut self, id: ServerId) {
+    pub(crate) fn announce(&mut self, id: ServerId) {
         let mut output = Output::default();
         self.node(id).announce(&mut output);
         self.send(Endpoint::Server(id), output.sends);
@@ -161,7 +161,7 @@ impl Network {
 
     /// Handles the next message or timer that is due by `limit`. If there is none, sets the clock
     /// to `limit` and returns false.
-    pub fn step_by(&mut self, limit: Time) -> bool {
+    pub(crate) fn step_by(&mut self, limit: Time) -> bool {
         let next_wake = self.wakes.iter().map(|(who, at)| (*at, *who)).min();
         let wake = next_wake.filter(|(at, _)| *at <= limit);
 

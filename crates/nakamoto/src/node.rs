@@ -51,59 +51,59 @@ pub(crate) struct Output {
 
 impl Node {
     /// Creates a node that has only the genesis block, and is not started.
-    pub fn new(id: ServerId, config: NodeConfig, opening: &Ledger, nonce: u64) -> Self {
+    pub(crate) fn new(id: ServerId, config: NodeConfig, opening: &Ledger, nonce: u64) -> Self {
         let tree = Tree::new(opening, config.difficulty);
         let (mempool, watched) = (Vec::new(), Set::new());
         Self { id, config, tree, mempool, watched, mining: None, nonce, announce_at: None }
     }
 
     /// Starts mining, and announces the tip at once.
-    pub fn start(&mut self, now: Time) {
+    pub(crate) fn start(&mut self, now: Time) {
         let Some(rate) = self.config.hash_rate else { return };
         self.mining = Some(Mining::start(rate, self.nonce, self.candidate(), now));
         self.announce_at = Some(now);
     }
 
     /// Tells all peers the height of the tip.
-    pub fn announce(&self, output: &mut Output) {
+    pub(crate) fn announce(&self, output: &mut Output) {
         self.broadcast(&Message::Tip(self.tree.tip().height()), None, output);
     }
 
     /// Stops mining and announcing, and keeps everything else.
-    pub fn pause(&mut self, now: Time) {
+    pub(crate) fn pause(&mut self, now: Time) {
         self.nonce = self.mining.take().map_or(self.nonce, |mining| mining.nonce(now));
         self.announce_at = None;
     }
 
     /// Stops, and loses everything but the best chain.
-    pub fn crash(&mut self, now: Time) {
+    pub(crate) fn crash(&mut self, now: Time) {
         self.pause(now);
         self.mempool.clear();
         self.watched.clear();
         self.tree.forget_spare_blocks();
     }
 
-    pub fn config(&self) -> &NodeConfig {
+    pub(crate) fn config(&self) -> &NodeConfig {
         &self.config
     }
 
-    pub fn tree(&self) -> &Tree {
+    pub(crate) fn tree(&self) -> &Tree {
         &self.tree
     }
 
-    pub fn mempool(&self) -> &[Transaction] {
+    pub(crate) fn mempool(&self) -> &[Transaction] {
         &self.mempool
     }
 
-    pub fn mining(&self) -> Option<&Mining> {
+    pub(crate) fn mining(&self) -> Option<&Mining> {
         self.mining.as_ref()
     }
 
-    pub fn next_wake(&self) -> Option<Time> {
+    pub(crate) fn next_wake(&self) -> Option<Time> {
         Some(self.mining.as_ref()?.due().min(self.announce_at?))
     }
 
-    pub fn wake(&mut self, now: Time, output: &mut Output) {
+    pub(crate) fn wake(&mut self, now: Time, output: &mut Output) {
         let due = self.mining.as_mut().filter(|mining| mining.due() <= now);
         if let Some(block) = due.and_then(Mining::finish_slice) {
             self.add_own_block(block, now, output);
@@ -114,7 +114,13 @@ impl Node {
         }
     }
 
-    pub fn receive(&mut self, from: Endpoint, message: &Message, now: Time, output: &mut Output) {
+    pub(crate) fn receive(
+        &mut self,
+        from: Endpoint,
+        message: &Message,
+        now: Time,
+        output: &mut Output,
+    ) {
         match message {
             Message::Request(request) => self.serve(request, now, output),
             Message::Payment(payment) => self.accept(*payment, from, now, output),

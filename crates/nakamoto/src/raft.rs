@@ -54,7 +54,7 @@ pub(crate) struct RaftSide {
 }
 
 impl RaftSide {
-    pub fn new(run: &Simulation) -> Self {
+    pub(crate) fn new(run: &Simulation) -> Self {
         let (config, disks) = (run.world().config().clone(), run.initial_disks().clone());
         let world = World::new(config, run.world().seed(), disks.clone());
         let world = world.expect("the run has started from the same settings and disks");
@@ -83,12 +83,12 @@ impl RaftSide {
         side
     }
 
-    pub fn world(&self) -> &World {
+    pub(crate) fn world(&self) -> &World {
         &self.world
     }
 
     /// Returns whether the replay so far and `run` are the same run, as far as both go.
-    pub fn agrees_with(&self, run: &Simulation) -> bool {
+    pub(crate) fn agrees_with(&self, run: &Simulation) -> bool {
         let (ours, theirs) = (&self.world, run.world());
         let shared = ours.actions().len().min(theirs.actions().len());
         // The one with fewer actions must not have passed the moment of the other's next action.
@@ -105,7 +105,7 @@ impl RaftSide {
 
     /// Replays the next step or action of a run that it agrees with. At the run's end, sets the
     /// clock and returns false.
-    pub fn turn(&mut self, run: &World) -> bool {
+    pub(crate) fn turn(&mut self, run: &World) -> bool {
         let next = run.actions().get(self.world.actions().len());
         let end = (run.now(), run.steps());
         let (at, steps) = next.map_or(end, |next| (next.at, next.after_steps));

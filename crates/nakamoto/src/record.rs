@@ -246,7 +246,7 @@ fn state_at(states: &[ServerState], at: Time) -> &ServerState {
 }
 
 impl HashCount {
-    pub fn at(self, at: Time) -> u64 {
+    pub(crate) fn at(self, at: Time) -> u64 {
         self.earlier + self.running.map_or(0, |(since, rate)| rate.attempts_in(at.since(since)))
     }
 }

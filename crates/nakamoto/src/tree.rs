@@ -50,45 +50,49 @@ pub(crate) enum Rejected {
 }
 
 impl Tree {
-    pub fn new(opening: &Ledger, difficulty: u8) -> Self {
+    pub(crate) fn new(opening: &Ledger, difficulty: u8) -> Self {
         let genesis = Entry { block: chain::genesis(opening), ledger: Rc::new(opening.clone()) };
         let (side, orphans) = (VecDeque::new(), VecDeque::new());
         Self { difficulty, chain: vec![genesis], executed: BTreeMap::new(), side, orphans }
     }
 
-    pub fn tip(&self) -> &Block {
+    pub(crate) fn tip(&self) -> &Block {
         self.at_depth(1).0
     }
 
     /// Returns the best chain's block that has this many confirmations, and the ledger after it. In
     /// a shorter chain, that is the genesis block.
-    pub fn at_depth(&self, depth: u32) -> (&Block, &Ledger) {
+    pub(crate) fn at_depth(&self, depth: u32) -> (&Block, &Ledger) {
         let entry = &self.chain[self.chain.len().saturating_sub(depth as usize)];
         (&entry.block, &entry.ledger)
     }
 
     /// Looks up a request in the best chain.
-    pub fn executed(&self, id: RequestId) -> Option<Recorded> {
+    pub(crate) fn executed(&self, id: RequestId) -> Option<Recorded> {
         self.executed.get(&id).copied()
     }
 
-    pub fn side_blocks(&self) -> impl ExactSizeIterator<Item = &Block> {
+    pub(crate) fn side_blocks(&self) -> impl ExactSizeIterator<Item = &Block> {
         self.side.iter().map(|entry| &entry.block)
     }
 
-    pub fn orphans(&self) -> impl ExactSizeIterator<Item = &Block> {
+    pub(crate) fn orphans(&self) -> impl ExactSizeIterator<Item = &Block> {
         self.orphans.iter()
     }
 
     /// Drops everything but the best chain, which alone survives a crash.
-    pub fn forget_spare_blocks(&mut self) {
+    pub(crate) fn forget_spare_blocks(&mut self) {
         self.side.clear();
         self.orphans.clear();
     }
 
     /// Adds consecutive blocks, and any orphans that they connect. Blocks that leave the best chain
     /// are appended to `dropped`. On an error, the blocks before the faulty one are kept.
-    pub fn add(&mut self, blocks: &[Block], dropped: &mut Vec<Block>) -> Result<(), Rejected> {
+    pub(crate) fn add(
+        &mut self,
+        blocks: &[Block],
+        dropped: &mut Vec<Block>,
+    ) -> Result<(), Rejected> {
         let result = self.add_branch(blocks, dropped);
 
         // If the blocks do not connect, the last is kept as an orphan, provided that it has work.
@@ -111,7 +115,7 @@ impl Tree {
     }
 
     /// Describes the best chain to a peer, so that the peer can find a block that both have.
-    pub fn locator(&self) -> Locator {
+    pub(crate) fn locator(&self) -> Locator {
         let tip = self.chain.len() - 1;
         // The depths are 0, 1, 3, 7 and so on, down to genesis.
         let depths = std::iter::successors(Some(0), |depth| (*depth < tip).then(|| depth * 2 + 1));
@@ -120,7 +124,7 @@ impl Tree {
     }
 
     /// Returns the best chain after the newest block that it shares with the locator.
-    pub fn blocks_after(&self, locator: &Locator) -> Vec<Block> {
+    pub(crate) fn blocks_after(&self, locator: &Locator) -> Vec<Block> {
         let shared = locator.iter().find(|(height, hash)| self.is_best(*height, *hash));
         let later = shared.map_or(&[][..], |(height, _)| &self.chain[height.0 as usize + 1..]);
         later.iter().map(|entry| entry.block.clone()).collect()

@@ -11,6 +11,7 @@ fn main() {
 /// because the tools' WebAssembly module links that library too, and would get the exports with all
 /// the code that they call.
 #[cfg(target_arch = "wasm32")]
+#[expect(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
 mod exports {
     use raftbank_ui::worker;
     use wasm_bindgen::prelude::*;

@@ -49,7 +49,7 @@ struct Outstanding {
 
 impl Durability {
     /// Starts with `hard_state` and the log up to `last_index` on disk.
-    pub fn new(hard_state: HardState, last_index: Index) -> Self {
+    pub(crate) fn new(hard_state: HardState, last_index: Index) -> Self {
         Self {
             hard_state,
             last_index,
@@ -63,22 +63,22 @@ impl Durability {
     }
 
     /// Returns the durable hard state.
-    pub fn hard_state(&self) -> HardState {
+    pub(crate) fn hard_state(&self) -> HardState {
         self.hard_state
     }
 
     /// Returns the index up to which the in-memory log is durable.
-    pub fn last_index(&self) -> Index {
+    pub(crate) fn last_index(&self) -> Index {
         self.last_index
     }
 
     /// Whether some `Ready` is not persisted yet.
-    pub fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         !self.outstanding.is_empty()
     }
 
     /// Records that the in-memory log was truncated from `from` on.
-    pub fn truncated(&mut self, from: Index) {
+    pub(crate) fn truncated(&mut self, from: Index) {
         // What is or will be on disk from there on is no longer part of the log.
         let kept = from.previous().expect("there is no entry at index 0");
         self.last_index = self.last_index.min(kept);
@@ -95,13 +95,13 @@ impl Durability {
     }
 
     /// Records that already durable entries were compacted into a snapshot.
-    pub fn compacted(&mut self) {
+    pub(crate) fn compacted(&mut self) {
         self.snapshot_is_new = true;
     }
 
     /// Records that a leader's snapshot ending at `last` replaced the whole log. Entries above
     /// `applied` no longer count as durable until the snapshot is.
-    pub fn restarted_after(&mut self, last: Position, applied: Index) {
+    pub(crate) fn restarted_after(&mut self, last: Position, applied: Index) {
         self.last_index = self.last_index.min(applied);
         for ready in &mut self.outstanding {
             ready.last_index = ready.last_index.min(applied);
@@ -111,7 +111,7 @@ impl Durability {
     }
 
     /// Whether there are unsubmitted writes that must be synced before messages are sent.
-    pub fn must_sync(&self, hard_state: HardState, last_index: Index) -> bool {
+    pub(crate) fn must_sync(&self, hard_state: HardState, last_index: Index) -> bool {
         hard_state.promises_other_than(&self.submitted_hard_state)
             || last_index != self.submitted_last_index
             || self.truncate_from.is_some()
@@ -119,12 +119,12 @@ impl Durability {
     }
 
     /// Whether there are any unsubmitted writes.
-    pub fn has_unwritten(&self, hard_state: HardState, last_index: Index) -> bool {
+    pub(crate) fn has_unwritten(&self, hard_state: HardState, last_index: Index) -> bool {
         hard_state != self.submitted_hard_state || self.must_sync(hard_state, last_index)
     }
 
     /// Returns the writes that have not been submitted yet.
-    pub fn unwritten<E: Entry>(
+    pub(crate) fn unwritten<E: Entry>(
         &self,
         hard_state: HardState,
         snapshot: Option<&Snapshot>,
@@ -143,7 +143,7 @@ impl Durability {
     }
 
     /// Marks all writes so far as submitted, and returns the number of their `Ready`.
-    pub fn submit(&mut self, hard_state: HardState, last_index: Index) -> u64 {
+    pub(crate) fn submit(&mut self, hard_state: HardState, last_index: Index) -> u64 {
         let number = self.next_number;
         self.next_number += 1;
         self.submitted_hard_state = hard_state;
@@ -158,7 +158,7 @@ impl Durability {
     ///
     /// # Panics
     /// If an earlier one is outstanding, or this one was already reported.
-    pub fn persisted(&mut self, number: u64) {
+    pub(crate) fn persisted(&mut self, number: u64) {
         let ready = self.outstanding.pop_front().expect("no Ready is outstanding");
         assert!(ready.number == number, "Readys must be persisted in order, each once");
         self.hard_state = ready.hard_state;

@@ -220,7 +220,7 @@ pub(super) mod tests {
 
     /// A test entry that has only a term.
     #[derive(Clone, Debug, PartialEq)]
-    pub struct TermOnly(pub Term);
+    pub(crate) struct TermOnly(pub Term);
 
     impl Entry for TermOnly {
         fn term(&self) -> Term {

@@ -25,7 +25,7 @@ pub(super) struct Memberships {
 
 impl Memberships {
     /// Collects the memberships of a log that has `first` in effect at its base.
-    pub fn new<E: Entry>(first: Membership, log: &Log<E>) -> Self {
+    pub(crate) fn new<E: Entry>(first: Membership, log: &Log<E>) -> Self {
         let mut memberships = Self { history: vec![(log.base().index, first)] };
         for (index, entry) in log.iter() {
             memberships.note(index, entry);
@@ -34,49 +34,49 @@ impl Memberships {
     }
 
     /// Records the membership of a newly appended entry, if it has one.
-    pub fn note<E: Entry>(&mut self, index: Index, entry: &E) {
+    pub(crate) fn note<E: Entry>(&mut self, index: Index, entry: &E) {
         if let Some(membership) = entry.membership() {
             self.history.push((index, membership.clone()));
         }
     }
 
     /// Drops the memberships of the entries from `from` on.
-    pub fn truncate(&mut self, from: Index) {
+    pub(crate) fn truncate(&mut self, from: Index) {
         let keep = self.history.partition_point(|(index, _)| *index < from);
         self.history.truncate(keep.max(1));
     }
 
     /// Drops the memberships that were superseded at or before `base`.
-    pub fn compact(&mut self, base: Index) {
+    pub(crate) fn compact(&mut self, base: Index) {
         let settled = self.history.partition_point(|(index, _)| *index <= base);
         self.history.drain(..settled.saturating_sub(1));
     }
 
     /// Returns the membership in effect at an index, and the index at which it began.
-    pub fn at(&self, index: Index) -> (Index, &Membership) {
+    pub(crate) fn at(&self, index: Index) -> (Index, &Membership) {
         let count = self.history.partition_point(|(begin, _)| *begin <= index);
         let (begin, membership) = &self.history[count.saturating_sub(1)];
         (*begin, membership)
     }
 
     /// Returns the current membership.
-    pub fn latest(&self) -> &Membership {
+    pub(crate) fn latest(&self) -> &Membership {
         &self.last().1
     }
 
     /// Returns the index at which the current membership began.
-    pub fn latest_index(&self) -> Index {
+    pub(crate) fn latest_index(&self) -> Index {
         self.last().0
     }
 
     /// Iterates over the memberships and their first indexes, latest first.
-    pub fn latest_first(&self) -> impl Iterator<Item = &(Index, Membership)> {
+    pub(crate) fn latest_first(&self) -> impl Iterator<Item = &(Index, Membership)> {
         self.history.iter().rev()
     }
 
     /// Iterates over the memberships that may be in effect: the latest and, while that is above
     /// `commit`, the one before it.
-    pub fn possibly_in_effect(&self, commit: Index) -> impl Iterator<Item = &Membership> {
+    pub(crate) fn possibly_in_effect(&self, commit: Index) -> impl Iterator<Item = &Membership> {
         let count = if self.latest_index() > commit { 2 } else { 1 };
         self.history.iter().rev().take(count).map(|(_, membership)| membership)
     }

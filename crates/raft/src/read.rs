@@ -87,12 +87,12 @@ struct InRound {
 
 impl Reads {
     /// Adds a read made on the leader.
-    pub fn push(&mut self, id: ReadId) {
+    pub(crate) fn push(&mut self, id: ReadId) {
         self.waiting.push(Reader::Own(id));
     }
 
     /// Adds a forwarded read, unless it is a duplicate or over the limit.
-    pub fn push_forwarded(&mut self, from: ServerId, id: ReadId, incarnation: Incarnation) {
+    pub(crate) fn push_forwarded(&mut self, from: ServerId, id: ReadId, incarnation: Incarnation) {
         let reader = Reader::Forwarded(from, id, incarnation);
         let forwarded =
             self.readers().filter(|reader| matches!(reader, Reader::Forwarded(..))).count();
@@ -109,35 +109,35 @@ impl Reads {
     }
 
     /// Counts the unconfirmed reads.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.waiting.len() + self.in_round.len()
     }
 
     /// Whether reads are waiting and no earlier round is pending.
-    pub fn want_round(&self) -> bool {
+    pub(crate) fn want_round(&self) -> bool {
         !self.waiting.is_empty() && self.in_round.is_empty()
     }
 
     /// Whether some reads are waiting for their round to be acknowledged.
-    pub fn are_in_round(&self) -> bool {
+    pub(crate) fn are_in_round(&self) -> bool {
         !self.in_round.is_empty()
     }
 
     /// Assigns all waiting reads to a round that starts at this commit index.
-    pub fn begin_round(&mut self, round: Round, commit: Index) {
+    pub(crate) fn begin_round(&mut self, round: Round, commit: Index) {
         let reads = self.waiting.drain(..).map(|reader| InRound { reader, round, index: commit });
         self.in_round.extend(reads);
     }
 
     /// Removes and returns the reads that are confirmed once a quorum has acknowledged `round`.
-    pub fn confirm(&mut self, round: Round) -> Vec<(Reader, Index)> {
+    pub(crate) fn confirm(&mut self, round: Round) -> Vec<(Reader, Index)> {
         let confirmed = self.in_round.iter().take_while(|read| read.round <= round).count();
         self.in_round.drain(..confirmed).map(|read| (read.reader, read.index)).collect()
     }
 
     /// Returns the leader's own unconfirmed reads, oldest first, to abort on losing leadership.
     /// Followers abort their own.
-    pub fn abort(&self) -> impl Iterator<Item = ReadId> {
+    pub(crate) fn abort(&self) -> impl Iterator<Item = ReadId> {
         self.readers().filter_map(|reader| match reader {
             Reader::Own(id) => Some(id),
             Reader::Forwarded(..) => None,
@@ -145,7 +145,7 @@ impl Reads {
     }
 
     /// Returns the stage of a read.
-    pub fn stage(&self, reader: Reader) -> Option<ReadStage> {
+    pub(crate) fn stage(&self, reader: Reader) -> Option<ReadStage> {
         if let Some(read) = self.in_round.iter().find(|read| read.reader == reader) {
             return Some(ReadStage::InRound(read.round));
         }
@@ -154,7 +154,7 @@ impl Reads {
     }
 
     /// Returns the stage of a forwarded read, from any incarnation of the follower.
-    pub fn stage_of_forwarded(&self, from: ServerId, id: ReadId) -> Option<ReadStage> {
+    pub(crate) fn stage_of_forwarded(&self, from: ServerId, id: ReadId) -> Option<ReadStage> {
         let theirs = |reader: &Reader| match reader {
             Reader::Forwarded(whose, read, _) => (*whose, *read) == (from, id),
             Reader::Own(_) => false,

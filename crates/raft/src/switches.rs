@@ -76,7 +76,7 @@ pub(crate) struct Switches {
 }
 
 impl Switches {
-    pub fn new(rules: Rules) -> Self {
+    pub(crate) fn new(rules: Rules) -> Self {
         // Servers that sign their messages can be audited, and need the restrictions for that.
         let accountable = rules.is_on(Rule::Signatures);
         let current = Self {
@@ -110,18 +110,18 @@ impl Switches {
 impl Switches {
     /// Returns a follower's match index after an append that verified its log up to `verified`.
     #[inline]
-    pub fn match_after(&self, matched: Index, verified: Index) -> Index {
+    pub(crate) fn match_after(&self, matched: Index, verified: Index) -> Index {
         if self.cumulative_match { matched.max(verified) } else { verified }
     }
 
     /// Returns the commit index for an append that ends at `last`.
     #[inline]
-    pub fn commit_to_send(&self, commit: Index, last: Index) -> Index {
+    pub(crate) fn commit_to_send(&self, commit: Index, last: Index) -> Index {
         if self.cumulative_match { commit } else { commit.min(last) }
     }
 
     /// Returns the hint with which a follower rejects an append after the index `rejected`.
-    pub fn rejection_hint<E: Entry>(
+    pub(crate) fn rejection_hint<E: Entry>(
         &self,
         log: &Log<E>,
         rejected: Index,
@@ -131,7 +131,12 @@ impl Switches {
     }
 
     /// Returns the index after which a leader tries again, given such a hint.
-    pub fn retry_after<E: Entry>(&self, log: &Log<E>, rejected: Index, hint: Position) -> Index {
+    pub(crate) fn retry_after<E: Entry>(
+        &self,
+        log: &Log<E>,
+        rejected: Index,
+        hint: Position,
+    ) -> Index {
         if self.last_match_hint {
             log.last_agreement(rejected, hint)
         } else {

@@ -23,7 +23,7 @@ pub(super) struct Transfer {
 impl Transfer {
     /// Returns the time since which the leader has waited for the successor to catch up or
     /// campaign.
-    pub fn last_step(self) -> Time {
+    pub(crate) fn last_step(self) -> Time {
         self.timeout_now_sent.unwrap_or(self.timer.armed)
     }
 }

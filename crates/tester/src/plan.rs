@@ -221,7 +221,7 @@ fn within(name: &'static str, value: u64, range: RangeInclusive<u64>) -> Result<
 }
 
 impl Action {
-    pub fn duration_ms(&self) -> u64 {
+    pub(crate) fn duration_ms(&self) -> u64 {
         match *self {
             Self::Request { .. } => 0,
             Self::Partition { for_ms, .. }

@@ -64,13 +64,13 @@ pub(crate) enum Operation {
 }
 
 impl Operation {
-    pub fn key(self) -> u32 {
+    pub(crate) fn key(self) -> u32 {
         match self {
             Self::Read { key } | Self::Write { key, .. } | Self::Cas { key, .. } => key,
         }
     }
 
-    pub fn written(self) -> Option<i64> {
+    pub(crate) fn written(self) -> Option<i64> {
         match self {
             Self::Read { .. } => None,
             Self::Write { value, .. } | Self::Cas { to: value, .. } => Some(value.into()),
@@ -102,7 +102,7 @@ pub(crate) enum Answer {
 }
 
 impl Answer {
-    pub fn parse(operation: Operation, body: &Body) -> Result<Self, Cause> {
+    pub(crate) fn parse(operation: Operation, body: &Body) -> Result<Self, Cause> {
         let expected = match operation {
             Operation::Read { .. } => "read_ok",
             Operation::Write { .. } => "write_ok",
@@ -133,7 +133,7 @@ impl Answer {
     }
 
     /// True if the store processed the request.
-    pub fn is_success(self) -> bool {
+    pub(crate) fn is_success(self) -> bool {
         matches!(self, Self::Value(_) | Self::Written | Self::Mismatch(_))
     }
 }
@@ -190,7 +190,7 @@ pub(crate) enum Cause {
 }
 
 impl Cause {
-    pub fn in_line(self, node: Node, line: &str) -> ProtocolError {
+    pub(crate) fn in_line(self, node: Node, line: &str) -> ProtocolError {
         ProtocolError { node, cause: self, line: excerpt(line) }
     }
 }
@@ -220,7 +220,7 @@ pub(crate) struct Message<'a> {
 }
 
 impl<'a> Message<'a> {
-    pub fn parse(line: &'a str) -> Result<Self, Cause> {
+    pub(crate) fn parse(line: &'a str) -> Result<Self, Cause> {
         #[derive(Deserialize)]
         #[serde(expecting = "an object")]
         struct Envelope<'a> {
@@ -267,30 +267,30 @@ pub(crate) struct Body<'a> {
 struct Name<'a>(#[serde(borrow)] Cow<'a, str>);
 
 impl<'a> Body<'a> {
-    pub fn parse(raw: &'a RawValue) -> serde_json::Result<Self> {
+    pub(crate) fn parse(raw: &'a RawValue) -> serde_json::Result<Self> {
         Ok(Self { raw, fields: serde_json::from_str(raw.get())? })
     }
 
     /// The fields that are not null.
-    pub fn fields(&self) -> impl Iterator<Item = (&str, &'a RawValue)> {
+    pub(crate) fn fields(&self) -> impl Iterator<Item = (&str, &'a RawValue)> {
         let all = self.fields.iter().map(|(name, value)| (&*name.0, *value));
         all.filter(|(_, value)| value.get() != "null")
     }
 
-    pub fn get(&self, name: &str) -> Option<&'a RawValue> {
+    pub(crate) fn get(&self, name: &str) -> Option<&'a RawValue> {
         self.fields().find(|(written, _)| *written == name).map(|(_, value)| value)
     }
 
-    pub fn integer(&self, name: &str) -> Option<i64> {
+    pub(crate) fn integer(&self, name: &str) -> Option<i64> {
         integer(self.get(name)?)
     }
 
-    pub fn string(&self, name: &str) -> Option<String> {
+    pub(crate) fn string(&self, name: &str) -> Option<String> {
         serde_json::from_str(self.get(name)?.get()).ok()
     }
 
     /// Its `type`, as it is written.
-    pub fn kind(&self) -> &'a str {
+    pub(crate) fn kind(&self) -> &'a str {
         self.get("type").map_or("", |kind| kind.get().trim_matches('"'))
     }
 }

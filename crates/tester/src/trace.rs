@@ -67,7 +67,7 @@ pub(crate) struct Rendered {
 }
 
 impl Trace {
-    pub fn add(&mut self, source: Source, line: fmt::Arguments) -> LineId {
+    pub(crate) fn add(&mut self, source: Source, line: fmt::Arguments) -> LineId {
         let start = self.text.len();
         writeln!(self.text, "{:06}ms {line}", self.now_ms).expect("a string takes any text");
         self.lines.push(Line { source, at_ms: self.now_ms, range: start..self.text.len() });
@@ -75,7 +75,7 @@ impl Trace {
     }
 
     /// Adds the line which says that a message of Raft's never arrived.
-    pub fn add_loss(&mut self, (from, to): (Node, Node), packet: u64) {
+    pub(crate) fn add_loss(&mut self, (from, to): (Node, Node), packet: u64) {
         self.add(Source::Inferred, format_args!("LOST {from} -> {to} packet={packet}"));
     }
 
@@ -84,7 +84,7 @@ impl Trace {
     /// If a crash interrupted the step (`is_torn`), it is unknown how much of it took effect. The
     /// checkers tolerate entries lost in a crash, but not lost votes. So only `STORE` and
     /// `TRUNCATE` then count as events, and other lines become notes.
-    pub fn add_note(&mut self, node: Node, line: &str, is_torn: bool) {
+    pub(crate) fn add_note(&mut self, node: Node, line: &str, is_torn: bool) {
         let line = excerpt(line).replace(char::is_control, " ");
         match parse_event(node, &line) {
             Some((kind, event)) if !is_torn || matches!(kind, "STORE" | "TRUNCATE") => {
@@ -109,7 +109,7 @@ impl Trace {
     }
 
     /// Withdraws the lines of these kinds that have been inferred so far.
-    pub fn retract(&mut self, kinds: &[&str]) {
+    pub(crate) fn retract(&mut self, kinds: &[&str]) {
         for line in self.lines.iter_mut().filter(|line| line.source == Source::Inferred) {
             let kind = self.text[line.range.clone()].split(' ').nth(1);
             if kind.is_some_and(|kind| kinds.contains(&kind)) {
@@ -119,7 +119,7 @@ impl Trace {
     }
 
     /// Returns the last traceback up to this time. Each line begins with its node.
-    pub fn last_traceback(&self, until_ms: u64) -> Vec<String> {
+    pub(crate) fn last_traceback(&self, until_ms: u64) -> Vec<String> {
         let is_note =
             |id: &LineId| self.lines[*id].source == Source::Note && self.time_ms(*id) <= until_ms;
         let notes = (0..self.lines.len()).filter(is_note);
@@ -142,23 +142,23 @@ impl Trace {
         lines
     }
 
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.text.len() + self.lines.len() * size_of::<Line>()
     }
 
-    pub fn last(&self) -> LineId {
+    pub(crate) fn last(&self) -> LineId {
         self.lines.len() - 1
     }
 
-    pub fn text(&self, id: LineId) -> &str {
+    pub(crate) fn text(&self, id: LineId) -> &str {
         self.text[self.lines[id].range.clone()].trim_end()
     }
 
-    pub fn time_ms(&self, id: LineId) -> u64 {
+    pub(crate) fn time_ms(&self, id: LineId) -> u64 {
         self.lines[id].at_ms
     }
 
-    pub fn render(&self, title: &str, sources: &[Source], until_ms: u64) -> Rendered {
+    pub(crate) fn render(&self, title: &str, sources: &[Source], until_ms: u64) -> Rendered {
         let title: String = title.chars().filter(|letter| !letter.is_control()).collect();
         let mut rendered = Rendered { text: format!("RAFTBANK TEST {title}\n"), ids: Vec::new() };
         let lines = self.lines.iter().take_while(|line| line.at_ms <= until_ms);
@@ -186,20 +186,20 @@ impl Rendered {
     /// Line numbers count from 1, and the title takes the first.
     const FIRST_NUMBER: u32 = 2;
 
-    pub fn id(&self, number: u32) -> Option<LineId> {
+    pub(crate) fn id(&self, number: u32) -> Option<LineId> {
         self.ids.get(number.checked_sub(Self::FIRST_NUMBER)? as usize).copied()
     }
 
     /// Ends the log with the line that tells the log reader and the page what failed, and which
     /// lines prove it.
-    pub fn conclude(self, proof: &[LineId], text: &str) -> String {
+    pub(crate) fn conclude(self, proof: &[LineId], text: &str) -> String {
         let numbers = proof.iter().filter_map(|id| Some(self.number(*id)?.to_string()));
         let numbers = numbers.collect::<Vec<_>>().join(",");
         let own_number = self.ids.len() as u32 + Self::FIRST_NUMBER;
         self.text + &format!("RAFTBANK FAILED proof={numbers}/{own_number} {text}\n")
     }
 
-    pub fn number(&self, id: LineId) -> Option<u32> {
+    pub(crate) fn number(&self, id: LineId) -> Option<u32> {
         self.ids.binary_search(&id).ok().map(|position| position as u32 + Self::FIRST_NUMBER)
     }
 }

@@ -9,10 +9,8 @@
 //! The tools' logic is in `raftbank-change`, `raftbank-grade`, `raftbank-lab` and `raftbank-logs`,
 //! which the program uses too.
 
-// An item is public only if release 0.1.1 offered it, or if another crate of the page uses it.
-#![cfg_attr(target_arch = "wasm32", warn(unreachable_pub))]
 // Components are not compiled natively, so only the browser's build can tell what is unused.
-#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports))]
+#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unreachable_pub, unused_imports))]
 
 pub mod change;
 mod grade;

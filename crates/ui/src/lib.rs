@@ -22,10 +22,8 @@
 //! A feature's components are in its `component` module and compile for the browser only. Its view
 //! models are plain structs, which are tested natively.
 
-// An item is public only if release 0.1.1 offered it, or if another crate of the page uses it.
-#![cfg_attr(target_arch = "wasm32", warn(unreachable_pub))]
 // Components are not compiled natively, so only the browser's build can tell what is unused.
-#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports))]
+#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unreachable_pub, unused_imports))]
 
 #[cfg(target_arch = "wasm32")]
 pub mod app;

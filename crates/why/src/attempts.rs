@@ -17,7 +17,7 @@ use raftbank_sim::trace::{Event, EventKind};
 
 impl<'a> RequestHistory<'a> {
     /// Describes up to `most` failed attempts, newest first.
-    pub fn failed_attempts(&self, most: usize) -> Vec<Reason> {
+    pub(crate) fn failed_attempts(&self, most: usize) -> Vec<Reason> {
         // The attempts come newest first, so `later` is the retry that followed this one. The
         // newest attempt has no retry, and has only failed if it was dropped.
         let mut later: Option<&'a Event> = None;
@@ -50,7 +50,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Returns a clause on why an attempt was still unanswered when the client retried.
-    pub fn failure(&self, tracked: &TrackedMessage<'a>, retry: &'a Event) -> Reason {
+    pub(crate) fn failure(&self, tracked: &TrackedMessage<'a>, retry: &'a Event) -> Reason {
         let why = self.reply_failure(tracked.sent, retry).unwrap_or_else(|| {
             match self.last_holder(*tracked, retry) {
                 Ok((holder, arrival)) => self.holder_failure(holder, arrival, retry),
@@ -152,7 +152,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Returns the servers that have held the request since the client last sent it.
-    pub fn newest_holders(&self) -> Vec<ServerId> {
+    pub(crate) fn newest_holders(&self) -> Vec<ServerId> {
         let newest = self.attempts().next();
         let arrived = newest.filter(|sent| matches!(sent.outcome, MessageOutcome::Arrived(_)));
         match arrived.map(|attempt| (attempt.envelope.to, attempt.sent)) {

@@ -24,7 +24,7 @@ use raftbank_text::count;
 use raftbank_view::Tally;
 
 /// Explains the block at an index of a server's log, or its absence.
-pub fn answer(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
+pub(crate) fn answer(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
     let Some(node) = context.world.node(id) else {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
@@ -62,7 +62,7 @@ fn while_down(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answ
 }
 
 /// Explains the block whose hash begins with this prefix.
-pub fn answer_hash(context: &ExplainContext<'_>, prefix: &str) -> Answer {
+pub(crate) fn answer_hash(context: &ExplainContext<'_>, prefix: &str) -> Answer {
     let is_match = |block: &Block| block.hash().to_string().starts_with(prefix);
 
     // The block may still be in a log, or on the disk of a server that is down.
@@ -98,7 +98,7 @@ pub fn answer_hash(context: &ExplainContext<'_>, prefix: &str) -> Answer {
 }
 
 /// Returns the blocks on the disks of the servers that are down.
-pub fn blocks_on_down_servers<'a>(
+pub(crate) fn blocks_on_down_servers<'a>(
     context: &ExplainContext<'a>,
 ) -> impl Iterator<Item = (ServerId, Block)> + use<'a> {
     let down = context.world.nodes().filter(|(_, node)| node.server().is_none());
@@ -132,7 +132,7 @@ fn compacted(context: &ExplainContext<'_>, id: ServerId, height: Index, base: In
 }
 
 /// Explains a block that a server has.
-pub fn about(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
+pub(crate) fn about(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
     if committed::is_committed(context, block) {
         committed::answer(context, holder, block)
     } else {
@@ -141,7 +141,11 @@ pub fn about(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> A
 }
 
 /// Explains a block that no server knows to be committed.
-pub fn not_committed(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
+pub(crate) fn not_committed(
+    context: &ExplainContext<'_>,
+    holder: ServerId,
+    block: &Block,
+) -> Answer {
     match context.leader() {
         None => leaderless(context, block),
         Some(leader) if leader.raft().term() < latest_block_term(context, block) => {
@@ -167,7 +171,7 @@ fn on_disks(context: &ExplainContext<'_>, members: &Membership, block: &Block) -
 
 /// Returns the predicate of a sentence about the block: `is not committed`, or `is not known to be
 /// committed` if the evidence does not prove more.
-pub fn commit_status(context: &ExplainContext<'_>, block: &Block) -> String {
+pub(crate) fn commit_status(context: &ExplainContext<'_>, block: &Block) -> String {
     let is_certain = committed::is_surely_uncommitted(context, block);
     context.describe(BlockFact::Uncommitted { block, is_certain }).text
 }
@@ -343,7 +347,7 @@ fn waits_for_own_term(
 }
 
 /// Describes the block that a server is mining and the time spent on it.
-pub fn being_mined(context: &ExplainContext<'_>, server: &Server) -> Reason {
+pub(crate) fn being_mined(context: &ExplainContext<'_>, server: &Server) -> Reason {
     let Some(mining) = server.mining() else {
         return Reason::new(format!("{} is not mining.", server.id()));
     };

@@ -12,7 +12,7 @@ use raftbank_view::Tally;
 
 /// Whether a server leads, and has or can still get the acknowledgements that commit its block at
 /// `height`.
-pub fn is_within_reach(context: &ExplainContext<'_>, id: ServerId, height: Index) -> bool {
+pub(crate) fn is_within_reach(context: &ExplainContext<'_>, id: ServerId, height: Index) -> bool {
     let Some(leader) = context.server(id).filter(|_| context.is_running(id)) else { return false };
     let Some(authority) = context.view.authority(id) else { return false };
     let raft = leader.raft();

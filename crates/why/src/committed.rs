@@ -18,7 +18,7 @@ use raftbank_sim::sim::view::is_superseded;
 use raftbank_sim::trace::{DiskRecord, Event, EventId, EventKind};
 
 /// Whether a server that is up knows a block to be committed, or the trace shows it applied.
-pub fn is_committed(context: &ExplainContext<'_>, block: &Block) -> bool {
+pub(crate) fn is_committed(context: &ExplainContext<'_>, block: &Block) -> bool {
     let knows =
         |server: &Server| has_block(server, block) && server.raft().commit() >= block.height();
     context.up().any(knows) || first_applied(context, block.hash()).is_some()
@@ -26,7 +26,7 @@ pub fn is_committed(context: &ExplainContext<'_>, block: &Block) -> bool {
 
 /// Whether the evidence rules out that a block is committed. The caller has already checked that no
 /// server that is up knows it to be.
-pub fn is_surely_uncommitted(context: &ExplainContext<'_>, block: &Block) -> bool {
+pub(crate) fn is_surely_uncommitted(context: &ExplainContext<'_>, block: &Block) -> bool {
     let height = block.height();
     let is_rival = |kind: &EventKind| {
         matches!(kind, EventKind::Server(_, Fact::Applied { block: other, .. })
@@ -47,14 +47,14 @@ pub fn is_surely_uncommitted(context: &ExplainContext<'_>, block: &Block) -> boo
 }
 
 /// Returns the event in which a block was first applied.
-pub fn first_applied<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<&'a Event> {
+pub(crate) fn first_applied<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<&'a Event> {
     context.trace.iter().find(|event| {
         matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
     })
 }
 
 /// Explains a committed block.
-pub fn answer(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
+pub(crate) fn answer(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
     let height = block.height();
     let hash = block.hash();
     let claim = Claim::Committed { height, hash: Some(hash) };
@@ -164,7 +164,10 @@ fn history(context: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> 
 }
 
 /// Returns the event in which a block was mined, its miner and the number of nonces tried.
-pub fn mined<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<(&'a Event, ServerId, u64)> {
+pub(crate) fn mined<'a>(
+    context: &ExplainContext<'a>,
+    hash: Hash,
+) -> Option<(&'a Event, ServerId, u64)> {
     context.events_newest_first().find_map(|event| match &event.what {
         EventKind::Server(who, Fact::Mined { block, attempts }) if block.hash() == hash => {
             Some((event, *who, *attempts))
@@ -174,7 +177,10 @@ pub fn mined<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<(&'a Event,
 }
 
 /// Returns the servers that ever persisted a block, each with the first event that shows it.
-pub fn ever_saved<'a>(context: &ExplainContext<'a>, block: &Block) -> Vec<(ServerId, &'a Event)> {
+pub(crate) fn ever_saved<'a>(
+    context: &ExplainContext<'a>,
+    block: &Block,
+) -> Vec<(ServerId, &'a Event)> {
     let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in context.trace.iter() {
         if let Some((server, true)) = disk_change(event, block)
@@ -218,7 +224,7 @@ fn saved_by<'a>(
 
 /// If an event writes or recovers the block's index on a disk, returns the server and whether its
 /// disk holds the block afterwards.
-pub fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
+pub(crate) fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
     match &event.what {
         // `kept` lists the writes that reached the disk, of which the last one decides.
         EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {

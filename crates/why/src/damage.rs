@@ -17,7 +17,7 @@ use raftbank_view::Tally;
 
 /// Returns a clause and its reasons if disk damage leaves too few voters for any election, even
 /// after all healing and repairs.
-pub fn closed(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
+pub(crate) fn closed(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
     let world = context.world;
     // Usually the servers that are up settle this, and no disk has to be verified.
     let up = context.up().map(|server| (server.id(), Fitness::of(server)));
@@ -105,7 +105,7 @@ fn find(context: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>>
 }
 
 /// Describes the damage on a server's disk, unless its failure to start already reports it.
-pub fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
+pub(crate) fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let fact = find(context, id)?;
     if let DiskFact::CannotStart { error, .. } = &fact
         && let Some(Down::Stopped(StopReason::Unreadable(known))) = context.world.node(id)?.down()
@@ -119,20 +119,20 @@ pub fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
 }
 
 /// Describes the stage of a server's repair, if there is one.
-pub fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
+pub(crate) fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
     let stage = context.world.repair_stage(server)?;
     Some(context.describe(DiskFact::Repairing { server, stage }))
 }
 
 /// Suggests a repair, unless one is already requested or the run was recorded by an engine version
 /// that had no repairs.
-pub fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
+pub(crate) fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let remedy = || Remedy::new(format!("Repair {id} from the others."), Action::repair(id));
     context.world.can_repair(id).then(remedy)
 }
 
 /// Returns a clause and its reasons if only the abstention of damaged voters prevents an election.
-pub fn blocked_by_abstainers(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
+pub(crate) fn blocked_by_abstainers(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
     let servers = context.view.blocking_abstainers();
     (!servers.is_empty()).then(|| {
         let clause = context.describe(DiskFact::BlockedByAbstainers { servers }).text;

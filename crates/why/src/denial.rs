@@ -16,7 +16,7 @@ use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// A reason to refuse a vote. The variants are in the order in which a voter checks them.
 #[derive(Clone, Copy, Debug)]
-pub enum Denial {
+pub(crate) enum Denial {
     /// The voter was in this later term.
     StaleTerm(Term),
     /// The voter had been leader since this event, and was still hearing from a majority.
@@ -34,7 +34,7 @@ pub enum Denial {
 }
 
 /// Finds the reason for a refusal that is known to have happened; `None` if the trace cannot tell.
-pub fn find(
+pub(crate) fn find(
     context: &ExplainContext<'_>,
     (voter, candidate): (ServerId, ServerId),
     request: &RequestVote,

@@ -13,7 +13,7 @@ use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// A period throughout which a server held its output back.
 #[derive(Clone, Copy)]
-pub struct DiskWait<'a> {
+pub(crate) struct DiskWait<'a> {
     pub server: ServerId,
     pub from: &'a Event,
     /// The sync or the crash that ended it. `None` if it still lasts.
@@ -21,7 +21,7 @@ pub struct DiskWait<'a> {
 }
 
 /// Returns the wait of the output that a server produced together with an event, if it had to wait.
-pub fn starting_at<'a>(
+pub(crate) fn starting_at<'a>(
     context: &ExplainContext<'a>,
     server: ServerId,
     from: &'a Event,
@@ -41,7 +41,10 @@ pub fn starting_at<'a>(
 }
 
 /// Returns the wait that ended with a message or a reply, if a sync released it.
-pub fn ending_with<'a>(context: &ExplainContext<'a>, output: &Event) -> Option<DiskWait<'a>> {
+pub(crate) fn ending_with<'a>(
+    context: &ExplainContext<'a>,
+    output: &Event,
+) -> Option<DiskWait<'a>> {
     let sync = context.cause(output)?;
     let EventKind::Persisted(server, _) = sync.what else { return None };
     let from = context.cause(sync)?;
@@ -49,7 +52,7 @@ pub fn ending_with<'a>(context: &ExplainContext<'a>, output: &Event) -> Option<D
 }
 
 /// Returns the wait that a server is in now.
-pub fn ongoing<'a>(context: &ExplainContext<'a>, server: ServerId) -> Option<DiskWait<'a>> {
+pub(crate) fn ongoing<'a>(context: &ExplainContext<'a>, server: ServerId) -> Option<DiskWait<'a>> {
     let from = unsynced_writes(context, server, context.trace.last_id()).pop()?;
     Some(DiskWait { server, from, until: None })
 }

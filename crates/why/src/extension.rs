@@ -16,13 +16,13 @@ use raftbank_sim::trace::{Event, EventKind};
 
 impl ExplainContext<'_> {
     /// Names an extension, unless it is switched off.
-    pub fn extension(&self, fact: ExtensionFact<'_>) -> Option<Reason> {
+    pub(crate) fn extension(&self, fact: ExtensionFact<'_>) -> Option<Reason> {
         fact.rule().is_none_or(|rule| self.is_on(rule)).then(|| self.describe(fact))
     }
 }
 
 /// Names pre-vote, if a server has timed out without starting a term.
-pub fn term_held(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
+pub(crate) fn term_held(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
     if server.raft().role() != Role::PreCandidate {
         return None;
     }
@@ -30,7 +30,7 @@ pub fn term_held(context: &ExplainContext<'_>, server: &Server) -> Option<Reason
 }
 
 /// Names check-quorum, if it ended a server's leadership and the server has followed nobody since.
-pub fn stepped_down(context: &ExplainContext<'_>, leader: ServerId) -> Option<Reason> {
+pub(crate) fn stepped_down(context: &ExplainContext<'_>, leader: ServerId) -> Option<Reason> {
     let is_change = |fact: &Fact| {
         matches!(fact, Fact::BecameFollower(..) | Fact::BecameLeader(_) | Fact::Recovered { .. })
     };
@@ -46,7 +46,7 @@ pub fn stepped_down(context: &ExplainContext<'_>, leader: ServerId) -> Option<Re
 }
 
 /// Like [`stepped_down`], for the server whose leadership was the last to end.
-pub fn last_stepped_down(context: &ExplainContext<'_>) -> Option<Reason> {
+pub(crate) fn last_stepped_down(context: &ExplainContext<'_>) -> Option<Reason> {
     let all = context.up().filter_map(|server| stepped_down(context, server.id()));
     let newest = all.max_by_key(|reason| reason.moments.last().copied())?;
     let mut later = context.trace.after(*newest.moments.last()?);
@@ -73,7 +73,7 @@ fn was_leading(context: &ExplainContext<'_>, id: ServerId, term: Term, until: &E
 }
 
 /// Names the opening block, if a block exists only to open its term.
-pub fn opening_block(
+pub(crate) fn opening_block(
     context: &ExplainContext<'_>,
     height: Index,
     term: Term,
@@ -86,7 +86,7 @@ pub fn opening_block(
 }
 
 /// Names leadership transfer, if that started a server's latest campaign.
-pub fn took_over(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
+pub(crate) fn took_over(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let began = election::campaign_start(context, id)?;
     let cause = context.cause(began)?;
     let trigger @ Trigger::Transfer(_) = election::trigger(cause)? else { return None };
@@ -95,7 +95,7 @@ pub fn took_over(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
 }
 
 /// Names leadership transfer, if this event is the arrival of a leader's `TimeoutNow`.
-pub fn told_to_campaign(context: &ExplainContext<'_>, cause: &Event) -> Option<Reason> {
+pub(crate) fn told_to_campaign(context: &ExplainContext<'_>, cause: &Event) -> Option<Reason> {
     let Trigger::Transfer(Endpoint::Server(leader)) = election::trigger(cause)? else {
         return None;
     };

@@ -16,7 +16,7 @@ use raftbank_raft::Message;
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// A leadership transfer, as the trace shows it.
-pub struct Transfer<'a> {
+pub(crate) struct Transfer<'a> {
     pub to: ServerId,
     pub began: &'a Event,
     /// The event in which the leader abandoned the transfer, stepped down or went down.
@@ -24,7 +24,7 @@ pub struct Transfer<'a> {
 }
 
 /// Returns the latest transfer that a server started before an event.
-pub fn newest<'a>(
+pub(crate) fn newest<'a>(
     context: &ExplainContext<'a>,
     leader: ServerId,
     before: EventId,
@@ -41,14 +41,14 @@ pub fn newest<'a>(
 }
 
 /// Returns a clause if the leader is transferring leadership to a server that it cannot reach.
-pub fn stalled(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
+pub(crate) fn stalled(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let to = leader.raft().transferee()?;
     context.unreachable(leader.id(), to)?;
     Some(format!("is transferring leadership to {to}, which does not respond"))
 }
 
 /// Explains what a leader's ongoing transfer is waiting for.
-pub fn under_way(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
+pub(crate) fn under_way(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let id = leader.id();
     let raft = leader.raft();
     let Some(to) = raft.transferee() else {
@@ -79,7 +79,7 @@ pub fn under_way(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason
 
 /// Returns a clause for the headline, and its reason, if the last leader is gone and its successor
 /// has not taken over.
-pub fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
+pub(crate) fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
     let (leader, Transfer { to, began, ended }) = last_leaders_transfer(context)?;
     let extension = || context.extension(ExtensionFact::Transfer { leader, shown_by: Some(began) });
 

@@ -16,14 +16,18 @@ use raftbank_sim::sim::{Action, ActionKind};
 use raftbank_sim::trace::{Event, EventKind};
 
 /// The reason why a follower stays behind.
-pub struct Lag {
+pub(crate) struct Lag {
     /// A clause to follow the follower's name: `refuses the blocks of S1`.
     pub clause: String,
     pub reason: Reason,
 }
 
 /// Finds what keeps a follower behind its leader, apart from ordinary message latency.
-pub fn lag(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+pub(crate) fn lag(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    follower: ServerId,
+) -> Option<Lag> {
     refusal(context, leader, follower)
         .or_else(|| snapshot(context, leader, context.server(follower)?))
 }
@@ -67,7 +71,11 @@ fn last_refusal<'a>(
 }
 
 /// Explains that a follower refused the leader's data and has accepted nothing since.
-pub fn refusal(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+pub(crate) fn refusal(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    follower: ServerId,
+) -> Option<Lag> {
     let id = leader.id();
     let (last, times) = last_refusal(context, leader, follower)?;
     let Refusal { event: refused, is_snapshot, height, why } = last;
@@ -82,13 +90,17 @@ pub fn refusal(context: &ExplainContext<'_>, leader: &Server, follower: ServerId
 
 /// Whether the follower will refuse the leader's blocks however often they are sent. This excludes
 /// a block that was tampered with in flight, which is simply sent again.
-pub fn keeps_refusing(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> bool {
+pub(crate) fn keeps_refusing(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    follower: ServerId,
+) -> bool {
     last_refusal(context, leader, follower)
         .is_some_and(|(last, _)| altered(context, last.event).is_none())
 }
 
 /// Reports that the message refused in this event had been tampered with, if so.
-pub fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
+pub(crate) fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
     // The refusal's cause is the message's arrival, and that of the arrival may be a tampering.
     let altered = context.cause(context.cause(refused)?)?;
     let is_altered = matches!(altered.what, EventKind::Tampered(_));
@@ -97,7 +109,11 @@ pub fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> 
 
 /// Reports that leader and follower hold different blocks with the same index and term, which Raft
 /// cannot detect.
-pub fn fork(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+pub(crate) fn fork(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    follower: ServerId,
+) -> Option<Reason> {
     let id = leader.id();
     let server = context.server(follower)?;
     let (own, theirs) = (server.base().0..=server.raft().last_index().0)
@@ -201,7 +217,11 @@ fn repeated(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -
 }
 
 /// Reports a link with more delay or loss than the network's setting, in either direction.
-pub fn slow_link(context: &ExplainContext<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
+pub(crate) fn slow_link(
+    context: &ExplainContext<'_>,
+    one: ServerId,
+    other: ServerId,
+) -> Option<Reason> {
     let channel = context.world.channel();
     let ends = [one, other].map(Endpoint::Server);
     let there = channel.link(ends[0], ends[1]);

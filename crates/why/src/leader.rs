@@ -18,7 +18,7 @@ use raftbank_text::{list, plural};
 use raftbank_view::{Obstacle, Tally};
 
 /// Explains why no server leads, or names the leader.
-pub fn answer(context: &ExplainContext<'_>) -> Answer {
+pub(crate) fn answer(context: &ExplainContext<'_>) -> Answer {
     match context.leader() {
         Some(leader) => with_leader(context, leader),
         None => without_leader(context),
@@ -47,7 +47,7 @@ fn with_leader(context: &ExplainContext<'_>, leader: &Server) -> Answer {
 }
 
 /// Returns a headline if the leader reaches a majority but still makes no progress.
-pub fn stalled_headline(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
+pub(crate) fn stalled_headline(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let id = leader.id();
     let raft = leader.raft();
     let leads = format!("{id} leads term {}", raft.term());
@@ -64,14 +64,14 @@ pub fn stalled_headline(context: &ExplainContext<'_>, leader: &Server) -> Option
 }
 
 /// Describes a leader's ongoing transfer, and the followers that refuse its blocks.
-pub fn obstacles(context: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
+pub(crate) fn obstacles(context: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
     let followers = leader.raft().membership().all();
     let refusals = followers.filter_map(|id| Some(lag::refusal(context, leader, id)?.reason));
     handover::under_way(context, leader).into_iter().chain(refusals).collect()
 }
 
 /// Explains that a server is paused or cannot reach a quorum; `None` if neither is the case.
-pub fn lacks_quorum(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
+pub(crate) fn lacks_quorum(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let id = leader.id();
     if let Some(paused) = context.not_running(id) {
         return Some(paused);
@@ -82,7 +82,7 @@ pub fn lacks_quorum(context: &ExplainContext<'_>, leader: &Server) -> Option<Rea
 }
 
 /// Explains that a later term, unknown to this leader, keeps it from committing.
-pub fn superseded(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
+pub(crate) fn superseded(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
     match context.view.authority(server.id())?.obstacle? {
         Obstacle::Replaced(by, term) => Some(
             Reason::new(format!("{by} leads term {term}."))
@@ -112,7 +112,7 @@ fn without_leader(context: &ExplainContext<'_>) -> Answer {
 }
 
 /// Returns a clause that completes "There is no leader: …", with its reasons.
-pub fn election_status(
+pub(crate) fn election_status(
     context: &ExplainContext<'_>,
     members: &Membership,
 ) -> (String, Vec<Reason>) {
@@ -279,7 +279,7 @@ fn counted(context: &ExplainContext<'_>, candidate: &Server) -> Reason {
 }
 
 /// Describes the state of a candidate's election.
-pub fn election_state(
+pub(crate) fn election_state(
     context: &ExplainContext<'_>,
     candidate: &Server,
     ballots: Vec<Ballot>,
@@ -298,7 +298,7 @@ pub fn election_state(
 }
 
 /// Describes the state of a server's pre-vote.
-pub fn pre_vote_state(context: &ExplainContext<'_>, pre_candidate: &Server) -> Reason {
+pub(crate) fn pre_vote_state(context: &ExplainContext<'_>, pre_candidate: &Server) -> Reason {
     let ballots = vote::ballots(context, pre_candidate).into_iter();
     let others = ballots.filter(|ballot| ballot.voter != pre_candidate.id());
     counted(context, pre_candidate)
@@ -342,7 +342,9 @@ fn outdated_candidates(context: &ExplainContext<'_>, running: &[&Server]) -> Vec
 
 /// Returns the most recent leader, if there is none now, with the events that began and ended its
 /// leadership.
-pub fn last_term_led<'a>(context: &ExplainContext<'a>) -> Option<(ServerId, &'a Event, &'a Event)> {
+pub(crate) fn last_term_led<'a>(
+    context: &ExplainContext<'a>,
+) -> Option<(ServerId, &'a Event, &'a Event)> {
     if context.leader().is_some() {
         return None;
     }
@@ -371,14 +373,14 @@ fn last_leader(context: &ExplainContext<'_>) -> Option<Reason> {
 }
 
 /// Whether an event ends the leadership of a server, given that it is leader.
-pub fn ends(event: &Event, leader: ServerId) -> bool {
+pub(crate) fn ends(event: &Event, leader: ServerId) -> bool {
     goes_down(&event.what, leader)
         || matches!(event.what, EventKind::Server(server, Fact::BecameFollower(..)) if server == leader)
 }
 
 /// Suggests actions that would reconnect a majority. A broken link only counts if it touches one of
 /// the servers in `whose`.
-pub fn remedies(
+pub(crate) fn remedies(
     context: &ExplainContext<'_>,
     members: &Membership,
     whose: &Set<ServerId>,

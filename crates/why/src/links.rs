@@ -20,7 +20,7 @@ use std::fmt;
 
 /// An action that changed the network.
 #[derive(Clone, Copy, Debug)]
-pub struct LinkChange<'a> {
+pub(crate) struct LinkChange<'a> {
     pub at: Time,
     /// The action's event; `None` if the trace has discarded it.
     pub event: Option<EventId>,
@@ -31,18 +31,18 @@ pub struct LinkChange<'a> {
 }
 
 /// The changes of the network, oldest first.
-pub struct LinkHistory<'a> {
+pub(crate) struct LinkHistory<'a> {
     changes: Vec<LinkChange<'a>>,
     /// False if older changes are missing because the trace has discarded actions of chaos mode.
     is_complete: bool,
 }
 
 /// A directed link: `(from, to)`.
-pub type Link = (Endpoint, Endpoint);
+pub(crate) type Link = (Endpoint, Endpoint);
 
 impl<'a> ExplainContext<'a> {
     /// Collects the changes of the network, by the user and by chaos mode.
-    pub fn link_history(&self) -> LinkHistory<'a> {
+    pub(crate) fn link_history(&self) -> LinkHistory<'a> {
         let actions = self.world.actions();
         let mut changes: Vec<LinkChange<'a>> = Vec::new();
         let reliable = self.first_reliable_action();
@@ -80,7 +80,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the action that cut a server off from a majority, as of event `at` or else now.
-    pub fn cut_off_by(&self, id: ServerId, at: Option<&Event>) -> Option<LinkChange<'a>> {
+    pub(crate) fn cut_off_by(&self, id: ServerId, at: Option<&Event>) -> Option<LinkChange<'a>> {
         let members = match at {
             Some(event) => past::members(self, id, event.id)?,
             None => self.members(),
@@ -112,7 +112,7 @@ impl<'a> ExplainContext<'a> {
 impl<'a> LinkHistory<'a> {
     /// Returns the action that broke a link, as of event `at` or else now. Of several, it is the
     /// first since the link last worked.
-    pub fn severed_by(
+    pub(crate) fn severed_by(
         &self,
         link: Link,
         reason: DropReason,
@@ -128,7 +128,7 @@ impl<'a> LinkHistory<'a> {
     }
 
     /// Returns the first action after `at` that removed this fault from a link.
-    pub fn restored_by(
+    pub(crate) fn restored_by(
         &self,
         link: Link,
         reason: DropReason,
@@ -140,7 +140,7 @@ impl<'a> LinkHistory<'a> {
 
     /// Returns the action since which a link has worked, given that it works now and earlier
     /// dropped a message for `reason`.
-    pub fn working_since(
+    pub(crate) fn working_since(
         &self,
         link: Link,
         reason: DropReason,
@@ -172,7 +172,7 @@ impl<'a> LinkHistory<'a> {
     }
 
     /// Whether no action after `at` set the link's loss rate.
-    pub fn keeps_loss_since(&self, link: Link, at: &Event) -> bool {
+    pub(crate) fn keeps_loss_since(&self, link: Link, at: &Event) -> bool {
         self.split(Some(at)).1.iter().all(|change| match change.action.kind() {
             ActionKind::Network { .. } | ActionKind::Heal => false,
             ActionKind::Link { from, to, .. } => (from, to) != link,
@@ -182,7 +182,7 @@ impl<'a> LinkHistory<'a> {
 
     /// Returns a link's loss rate at an event, given the network's `initial` rate, and the first
     /// later action that changed it. `None` if the history is incomplete.
-    pub fn loss(
+    pub(crate) fn loss(
         &self,
         link: Link,
         initial: Ppm,
@@ -218,7 +218,7 @@ impl<'a> LinkHistory<'a> {
 
 impl LinkChange<'_> {
     /// Returns a key that sorts changes chronologically.
-    pub fn order(&self) -> (Time, Option<EventId>, Option<usize>) {
+    pub(crate) fn order(&self) -> (Time, Option<EventId>, Option<usize>) {
         (self.at, self.event, self.position)
     }
 }

@@ -18,7 +18,7 @@ use raftbank_sim::sim::ActionKind;
 use raftbank_sim::trace::{DiskRecord, Event, EventId, EventKind};
 
 /// The history of a server's newest copy of a block.
-pub struct CopyHistory<'a> {
+pub(crate) struct CopyHistory<'a> {
     /// The event that appended the block; `None` if the trace first shows it in a recovery.
     pub appended: Option<&'a Event>,
     /// The event that made the block durable.
@@ -28,7 +28,11 @@ pub struct CopyHistory<'a> {
 }
 
 /// Finds out how a server lost a block that it no longer has.
-pub fn history<'a>(context: &ExplainContext<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
+pub(crate) fn history<'a>(
+    context: &ExplainContext<'a>,
+    id: ServerId,
+    block: &Block,
+) -> CopyHistory<'a> {
     let is_match = |other: &Block| other.hash() == block.hash();
     let appended =
         context.newest_fact(id, |fact| matches!(fact, Fact::Appended(logged) if is_match(logged)));

@@ -15,7 +15,7 @@ use raftbank_bank::server::{Fact, Packet};
 use raftbank_sim::trace::{Event, EventKind};
 
 /// Explains where a transfer was last seen.
-pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
+pub(crate) fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
     let last = history.newest(None, |kind| {
         let EventKind::Server(_, fact) = kind else { return false };
         matches!(fact, Fact::Queued(_) | Fact::Held(_) | Fact::Relayed(..) | Fact::Mined { .. })
@@ -46,7 +46,10 @@ pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> L
 }
 
 /// Explains where a balance check was last seen.
-pub fn balance_check(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
+pub(crate) fn balance_check(
+    context: &ExplainContext<'_>,
+    history: &RequestHistory<'_>,
+) -> Location {
     let reason = read::last_arrival(history).and_then(|got| {
         let server = read::receiver(got)?;
         match read::departure(history, server, got).map(|left| &left.what) {

@@ -14,7 +14,7 @@ use raftbank_raft::Message;
 use raftbank_sim::trace::{Event, EventKind};
 
 /// Explains why a server that is up has no block at an index.
-pub fn absent(context: &ExplainContext<'_>, server: &Server, height: Index) -> Answer {
+pub(crate) fn absent(context: &ExplainContext<'_>, server: &Server, height: Index) -> Answer {
     let id = server.id();
     let last = server.raft().last_index();
     let held = last_held(context, id, height);
@@ -39,7 +39,7 @@ pub fn absent(context: &ExplainContext<'_>, server: &Server, height: Index) -> A
 }
 
 /// Returns the latest block that the trace shows at an index of a server's log, with its event.
-pub fn last_held<'a>(
+pub(crate) fn last_held<'a>(
     context: &ExplainContext<'a>,
     id: ServerId,
     height: Index,
@@ -108,7 +108,7 @@ fn refused(
 }
 
 /// Explains why a server no longer has a block.
-pub fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> Answer {
+pub(crate) fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> Answer {
     let claim = Claim::Dropped { server, height: block.height(), hash: block.hash() };
     let copy = loss::history(context, server, block);
     let lost = context.describe(BlockFact::Lost { server, block, how: copy.loss });

@@ -10,7 +10,7 @@ use raftbank_sim::trace::{Event, EventId};
 
 /// A server's state just before an event. A field is `None` where the trace does not show it.
 #[derive(Default)]
-pub struct PastState {
+pub(crate) struct PastState {
     pub term: Option<Term>,
     pub role: Option<Role>,
     /// The event that shows the term.
@@ -28,7 +28,7 @@ pub struct PastState {
 impl PastState {
     /// Reconstructs the state by reading the server's facts backwards from `at`. The newest fact
     /// about each field wins, and a recovery ends the search, because it reports everything.
-    pub fn before(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
+    pub(crate) fn before(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
         let mut past = Self::default();
         let mut vote_known = false;
         // Blocks above this index were truncated later.
@@ -114,7 +114,7 @@ impl PastState {
 
 /// Returns the term of a server's entry at an index just before an event: `Some(None)` if it had no
 /// entry, and `None` if the trace cannot tell.
-pub fn term_at(
+pub(crate) fn term_at(
     context: &ExplainContext<'_>,
     server: ServerId,
     at: EventId,
@@ -139,7 +139,11 @@ pub fn term_at(
 }
 
 /// Returns a server's membership just before an event; `None` if the trace cannot tell.
-pub fn members(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Option<Membership> {
+pub(crate) fn members(
+    context: &ExplainContext<'_>,
+    server: ServerId,
+    at: EventId,
+) -> Option<Membership> {
     let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
     let latest = facts_of(server, context.before(at)).find_map(|fact| match fact {
         Fact::MembershipChanged(members) => Some(members),
@@ -155,7 +159,10 @@ pub fn members(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> O
 
 /// Returns a function from any earlier world time to the server's local time, allowing for changes
 /// of its clock rate.
-pub fn clock(context: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
+pub(crate) fn clock(
+    context: &ExplainContext<'_>,
+    server: ServerId,
+) -> impl Fn(Time) -> Time + use<> {
     let mut clock = Clock::default();
     let mut periods = vec![(Time::ZERO, clock)];
     for stamped in context.world.actions() {
@@ -172,7 +179,7 @@ pub fn clock(context: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) ->
 /// Whether lost blocks kept a server from voting at an event, given the ends of its own log and the
 /// candidate's. `None` if the trace cannot tell, because the disk was edited and the server has
 /// gone down since.
-pub fn abstained(
+pub(crate) fn abstained(
     context: &ExplainContext<'_>,
     id: ServerId,
     at: &Event,

@@ -15,12 +15,12 @@ use raftbank_sim::trace::{Event, EventId, EventKind};
 impl<'a> ExplainContext<'a> {
     /// Explains why a server cannot talk to another: the other is not running, or the link is
     /// broken in at least one direction.
-    pub fn unreachable(&self, one: ServerId, other: ServerId) -> Option<Reason> {
+    pub(crate) fn unreachable(&self, one: ServerId, other: ServerId) -> Option<Reason> {
         self.not_running(other).or_else(|| self.link_broken(one, other))
     }
 
     /// Explains why a link is broken in either direction; `None` if it works both ways.
-    pub fn link_broken(&self, one: ServerId, other: ServerId) -> Option<Reason> {
+    pub(crate) fn link_broken(&self, one: ServerId, other: ServerId) -> Option<Reason> {
         let (from, to, both_ways, (reason, since)) =
             match (self.gap(one, other), self.gap(other, one)) {
                 (Some(there), Some(back)) => {
@@ -46,7 +46,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Explains that a server is down or paused; `None` if it is running.
-    pub fn not_running(&self, server: ServerId) -> Option<Reason> {
+    pub(crate) fn not_running(&self, server: ServerId) -> Option<Reason> {
         let node = self.world.node(server)?;
         if let Some(down) = node.down() {
             let ended = self.last_went_down(server);
@@ -57,7 +57,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the event in which a server last went down or failed to start.
-    pub fn last_went_down(&self, id: ServerId) -> Option<&'a Event> {
+    pub(crate) fn last_went_down(&self, id: ServerId) -> Option<&'a Event> {
         self.newest(|kind| goes_down(kind, id))
     }
 
@@ -76,7 +76,12 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Finds the fault behind a dropped message.
-    pub fn drop_cause(&self, dropped: &Event, link: Link, reason: DropReason) -> DropCause<'a> {
+    pub(crate) fn drop_cause(
+        &self,
+        dropped: &Event,
+        link: Link,
+        reason: DropReason,
+    ) -> DropCause<'a> {
         match reason {
             DropReason::Cut | DropReason::Partition => self.severed(dropped, link, reason),
             DropReason::Loss => self.lossy(dropped, link),

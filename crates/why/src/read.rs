@@ -23,7 +23,7 @@ mod stage;
 mod timeout;
 mod visit;
 
-pub use delay::{attempt_failure, last_arrival, loss, relay, slow_syncs};
-pub use path::legs;
-pub use stage::{aborted, location, reaches_able_leader};
-pub use visit::{departure, receiver};
+pub(crate) use delay::{attempt_failure, last_arrival, loss, relay, slow_syncs};
+pub(crate) use path::legs;
+pub(crate) use stage::{aborted, location, reaches_able_leader};
+pub(crate) use visit::{departure, receiver};

@@ -14,7 +14,7 @@ use raftbank_bank::server::Fact;
 use raftbank_sim::trace::EventKind;
 
 /// Says that a block, which may not be committed yet, records a request as refused.
-pub fn recorded(block: &Block, id: RequestId) -> Option<Reason> {
+pub(crate) fn recorded(block: &Block, id: RequestId) -> Option<Reason> {
     let why = refusals::of_outcome(outcome_in(block, id)?)?;
     Some(Reason::new(format!(
         "Block {} records {id} as refused for {why}, so it moves no money.",
@@ -23,7 +23,7 @@ pub fn recorded(block: &Block, id: RequestId) -> Option<Reason> {
 }
 
 /// Adds the refused payments of a committed block to the answer about that block.
-pub fn amend(context: &ExplainContext<'_>, answer: Answer) -> Answer {
+pub(crate) fn amend(context: &ExplainContext<'_>, answer: Answer) -> Answer {
     let Claim::Committed { height, hash: Some(hash) } = answer.claim else { return answer };
     let Some(block) = committed_block(context, height, hash) else { return answer };
     answer.because(block.receipts().filter_map(|(payment, _)| recorded(block, payment.id)))

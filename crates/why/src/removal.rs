@@ -14,7 +14,7 @@ use raftbank_sim::sim::Fitness;
 use raftbank_sim::trace::{Event, EventKind};
 
 /// Describes the removal of a server, if a committed membership change has removed it.
-pub fn removal(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
+pub(crate) fn removal(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let most_advanced = context.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
     let (since, members) = most_advanced.membership_at(most_advanced.commit());
     // A server that is being added is not among the committed members either.
@@ -76,7 +76,7 @@ fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a 
 }
 
 /// Amends the answer about a server that is up, if it was removed.
-pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
+pub(crate) fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
     let id = server.id();
     let Some(removal) = removal(context, id) else { return answer };
     let raft = server.raft();

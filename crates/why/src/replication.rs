@@ -18,7 +18,7 @@ use raftbank_sim::trace::{DiskRecord, Event, EventKind};
 
 impl<'a> ExplainContext<'a> {
     /// Whether a server's disk has this block, going by the stored index and hash.
-    pub fn has_saved(&self, id: ServerId, block: &Block) -> bool {
+    pub(crate) fn has_saved(&self, id: ServerId, block: &Block) -> bool {
         let Some(DiskRecord::Block { height, hash, .. }) =
             self.kept(id, ServerKey::Block(block.height()))
         else {
@@ -28,7 +28,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the index of the snapshot on a server's disk.
-    pub fn snapshot_on_disk(&self, id: ServerId) -> Option<Index> {
+    pub(crate) fn snapshot_on_disk(&self, id: ServerId) -> Option<Index> {
         match self.kept(id, ServerKey::Snapshot)? {
             DiskRecord::Snapshot { height, .. } => Some(height),
             _ => None,
@@ -36,12 +36,12 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Whether a server's snapshot, in memory or on disk, covers an index.
-    pub fn has_compacted(&self, id: ServerId, height: Index) -> bool {
+    pub(crate) fn has_compacted(&self, id: ServerId, height: Index) -> bool {
         self.server(id).map(Server::base).or_else(|| self.snapshot_on_disk(id)) >= Some(height)
     }
 
     /// Returns the value of a key on a server's disk.
-    pub fn stored(&self, id: ServerId, key: ServerKey) -> Option<&'a str> {
+    pub(crate) fn stored(&self, id: ServerId, key: ServerKey) -> Option<&'a str> {
         Some(self.world.node(id)?.disk().image().get(key.to_string().as_str())?)
     }
 
@@ -51,7 +51,7 @@ impl<'a> ExplainContext<'a> {
 }
 
 /// Explains why a leader cannot count a voter towards a block's majority yet; `None` if it can.
-pub fn missing(
+pub(crate) fn missing(
     context: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,

@@ -29,14 +29,14 @@ pub enum Response {
     Unknown,
 }
 
-pub fn raft_message(envelope: &Envelope) -> Option<&Message<Block>> {
+pub(crate) fn raft_message(envelope: &Envelope) -> Option<&Message<Block>> {
     match &*envelope.packet {
         Packet::Raft(message, _) => Some(message),
         _ => None,
     }
 }
 
-pub fn is_request(message: &Message<Block>) -> bool {
+pub(crate) fn is_request(message: &Message<Block>) -> bool {
     matches!(
         message,
         Message::RequestVote(_) | Message::AppendEntries(_) | Message::InstallSnapshot(_)
@@ -44,7 +44,7 @@ pub fn is_request(message: &Message<Block>) -> bool {
 }
 
 /// Finds the reply of `server` to the request that arrived in this event.
-pub fn find(
+pub(crate) fn find(
     context: &ExplainContext<'_>,
     server: ServerId,
     arrival: &Event,
@@ -118,7 +118,11 @@ pub fn find(
 
 /// Whether an event proves that none of a server's messages was waiting for its disk: the server
 /// has just started, or sent a message without a sync.
-pub fn shows_empty_queue(context: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
+pub(crate) fn shows_empty_queue(
+    context: &ExplainContext<'_>,
+    server: ServerId,
+    event: &Event,
+) -> bool {
     match &event.what {
         EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
         EventKind::Sent(sent) if sent.from == Endpoint::Server(server) => {

@@ -20,7 +20,7 @@ use raftbank_sim::trace::EventKind;
 const MAX_LISTED_FAILURES: usize = 3;
 
 /// Explains what a request waits for, or how it was answered.
-pub fn answer(context: &ExplainContext<'_>, id: RequestId) -> Answer {
+pub(crate) fn answer(context: &ExplainContext<'_>, id: RequestId) -> Answer {
     let Some(client) = context.world.client(id.client) else {
         return Answer::nothing(format!("There is no client {} in this bank.", id.client));
     };
@@ -51,7 +51,7 @@ pub fn answer(context: &ExplainContext<'_>, id: RequestId) -> Answer {
 }
 
 /// Returns the state of a request, if its client still remembers it.
-pub fn state<'a>(context: &ExplainContext<'a>, id: RequestId) -> Option<&'a RequestState> {
+pub(crate) fn state<'a>(context: &ExplainContext<'a>, id: RequestId) -> Option<&'a RequestState> {
     context.world.client(id.client)?.requests().into_iter().find(|state| state.request.id == id)
 }
 
@@ -195,7 +195,7 @@ fn answered(
 }
 
 /// Explains why the committed block at an index refuses a transfer.
-pub fn refused_at(context: &ExplainContext<'_>, height: Index, refusal: Refusal) -> Reason {
+pub(crate) fn refused_at(context: &ExplainContext<'_>, height: Index, refusal: Refusal) -> Reason {
     Reason::new(format!(
         "At its position in block {height}, the account had {refusal}, so no money moved."
     ))
@@ -203,7 +203,7 @@ pub fn refused_at(context: &ExplainContext<'_>, height: Index, refusal: Refusal)
 }
 
 /// Explains how the block at an index was committed.
-pub fn committed_at(context: &ExplainContext<'_>, height: Index) -> Option<Reason> {
+pub(crate) fn committed_at(context: &ExplainContext<'_>, height: Index) -> Option<Reason> {
     let knows = context
         .up()
         .find(|server| server.raft().commit() >= height && server.block_at(height).is_some())?;

@@ -19,7 +19,7 @@ use raftbank_text::{count, list};
 const MAX_HOPS: usize = 8;
 
 /// All events about one request that the trace still has, oldest first.
-pub struct RequestHistory<'a> {
+pub(crate) struct RequestHistory<'a> {
     pub(super) context: ExplainContext<'a>,
     pub(super) id: RequestId,
     pub events: Vec<&'a Event>,
@@ -38,12 +38,12 @@ struct Origin<'a> {
 }
 
 impl<'a> RequestHistory<'a> {
-    pub fn of(context: &ExplainContext<'a>, id: RequestId) -> Self {
+    pub(crate) fn of(context: &ExplainContext<'a>, id: RequestId) -> Self {
         Self::since(context, id, Time::ZERO)
     }
 
     /// Like [`Self::of`], but skips the events before a time.
-    pub fn since(context: &ExplainContext<'a>, id: RequestId, time: Time) -> Self {
+    pub(crate) fn since(context: &ExplainContext<'a>, id: RequestId, time: Time) -> Self {
         let is_own = |event: &&Event| match &event.what {
             EventKind::Server(_, Fact::Mined { block, .. } | Fact::Applied { block, .. }) => {
                 holds_request(context.world, block, id)
@@ -55,7 +55,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Returns the request's latest matching event, optionally one before the event `before`.
-    pub fn newest(
+    pub(crate) fn newest(
         &self,
         before: Option<EventId>,
         is_match: impl Fn(&EventKind) -> bool,
@@ -65,7 +65,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Iterates over the client's attempts to send the request, newest first.
-    pub fn attempts(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
+    pub(crate) fn attempts(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let from_client = |event: &&&Event| {
             matches!(&event.what, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
         };
@@ -74,7 +74,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Iterates over the replies to the request, newest first.
-    pub fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
+    pub(crate) fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let is_reply = |event: &&&Event| match &event.what {
             EventKind::Sent(envelope) => matches!(&*envelope.packet, Packet::Reply(..)),
             _ => false,
@@ -83,20 +83,20 @@ impl<'a> RequestHistory<'a> {
         self.events.iter().rev().filter(is_reply).filter_map(move |event| context.track(event))
     }
 
-    pub fn submitted(&self) -> Option<&'a Event> {
+    pub(crate) fn submitted(&self) -> Option<&'a Event> {
         self.events.iter().copied().find(|event| {
             matches!(&event.what, EventKind::Client(_, client::Event::Submitted { .. }))
         })
     }
 
-    pub fn answered(&self) -> Option<&'a Event> {
+    pub(crate) fn answered(&self) -> Option<&'a Event> {
         self.newest(None, |kind| {
             matches!(kind, EventKind::Client(_, client::Event::Answered { .. }))
         })
     }
 
     /// Returns the sending of the reply that the client accepted.
-    pub fn accepted_reply(&self) -> Option<&'a Event> {
+    pub(crate) fn accepted_reply(&self) -> Option<&'a Event> {
         self.context.send_event(self.context.cause(self.answered()?)?)
     }
 
@@ -109,7 +109,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Returns the first application of a block that contains the request.
-    pub fn applied(&self) -> Option<(&'a Event, &'a Block)> {
+    pub(crate) fn applied(&self) -> Option<(&'a Event, &'a Block)> {
         self.events.iter().find_map(|event| match &event.what {
             EventKind::Server(_, Fact::Applied { block, .. }) => Some((*event, block)),
             _ => None,
@@ -117,7 +117,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Returns the mining of the request's block: the block that was applied, or else the latest.
-    pub fn mined(&self) -> Option<(&'a Event, ServerId, &'a Block)> {
+    pub(crate) fn mined(&self) -> Option<(&'a Event, ServerId, &'a Block)> {
         let applied = self.applied().map(|(_, block)| block.hash());
         self.events.iter().rev().find_map(|event| match &event.what {
             EventKind::Server(who, Fact::Mined { block, .. })
@@ -130,7 +130,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Returns the legs of the request's path, with their durations.
-    pub fn legs(&self, operation: &Operation) -> Vec<Leg> {
+    pub(crate) fn legs(&self, operation: &Operation) -> Vec<Leg> {
         let mut legs = match operation {
             Operation::Transfer { .. } => self.transfer_legs(),
             Operation::Balance => read::legs(self),
@@ -194,14 +194,14 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Adds the legs from the client to an arrival of the request at a server.
-    pub fn add_legs_to(&self, arrival: &'a Event, legs: &mut Vec<Leg>) {
+    pub(crate) fn add_legs_to(&self, arrival: &'a Event, legs: &mut Vec<Leg>) {
         if let Some(origin) = self.origin(arrival) {
             self.add_origin_legs(origin, arrival, legs);
         }
     }
 
     /// Adds the legs from the client to the server that accepted the request.
-    pub fn add_inbound_legs(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
+    pub(crate) fn add_inbound_legs(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
         if let Some(taken) = taken {
             if let Some(origin) = self.context.cause(taken).and_then(|cause| self.origin(cause)) {
                 self.add_origin_legs(origin, taken, legs);
@@ -249,7 +249,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Adds the leg from a server back to the client.
-    pub fn add_reply_leg(&self, from: &'a Event, legs: &mut Vec<Leg>) {
+    pub(crate) fn add_reply_leg(&self, from: &'a Event, legs: &mut Vec<Leg>) {
         let answered = self.answered();
         let text = match self.replies().count() {
             0 | 1 => "back to the client".to_owned(),
@@ -321,7 +321,13 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Builds the leg between two events. Without `to`, it is still under way.
-    pub fn leg(&self, part: &'static str, from: &Event, to: Option<&Event>, text: String) -> Leg {
+    pub(crate) fn leg(
+        &self,
+        part: &'static str,
+        from: &Event,
+        to: Option<&Event>,
+        text: String,
+    ) -> Leg {
         let end = to.map_or(self.context.now(), |event| event.at);
         // A skipped leg would end before it begins.
         let took = end.since(from.at.min(end));
@@ -331,7 +337,7 @@ impl<'a> RequestHistory<'a> {
 }
 
 /// Whether a server (`who`, if given) accepts the request in this event.
-pub fn takes(kind: &EventKind, who: Option<ServerId>) -> bool {
+pub(crate) fn takes(kind: &EventKind, who: Option<ServerId>) -> bool {
     match kind {
         EventKind::Server(server, Fact::Queued(_) | Fact::Held(_)) => {
             who.is_none_or(|who| who == *server)
@@ -366,7 +372,7 @@ pub fn is_about(event: &Event, id: RequestId) -> bool {
 }
 
 /// Returns the request in a client's packet or in a server's relay of it.
-pub fn request_in(packet: &Packet) -> Option<&Request> {
+pub(crate) fn request_in(packet: &Packet) -> Option<&Request> {
     match packet {
         Packet::Request(request) | Packet::Relay { request, .. } => Some(request),
         Packet::Raft(..) | Packet::Reply(..) => None,
@@ -374,19 +380,19 @@ pub fn request_in(packet: &Packet) -> Option<&Request> {
 }
 
 /// True if a packet takes this request to a server.
-pub fn carries(packet: &Packet, id: RequestId) -> bool {
+pub(crate) fn carries(packet: &Packet, id: RequestId) -> bool {
     request_in(packet).is_some_and(|request| request.id == id)
 }
 
 /// Returns the index of the block that a server is mining, if that block contains the request.
-pub fn mining_height(server: &Server, id: RequestId) -> Option<Index> {
+pub(crate) fn mining_height(server: &Server, id: RequestId) -> Option<Index> {
     let mining = server.mining()?;
     let mut payments = mining.candidate().body().transactions.iter();
     payments.any(|payment| payment.id == id).then(|| mining.height())
 }
 
 /// Returns the outcome that a block records for a request.
-pub fn outcome_in(block: &Block, id: RequestId) -> Option<Outcome> {
+pub(crate) fn outcome_in(block: &Block, id: RequestId) -> Option<Outcome> {
     block.receipts().find(|(transaction, _)| transaction.id == id).map(|(_, outcome)| outcome)
 }
 

@@ -22,7 +22,7 @@ use raftbank_sim::trace::{EventKind, MessageId};
 use raftbank_text::count;
 
 /// The location of a pending request: its stage, the end of the headline, reasons and remedies.
-pub struct Location {
+pub(crate) struct Location {
     pub stage: Stage,
     pub text: String,
     pub reasons: Vec<Reason>,
@@ -30,33 +30,33 @@ pub struct Location {
 }
 
 impl Location {
-    pub fn new(text: impl Into<String>) -> Self {
+    pub(crate) fn new(text: impl Into<String>) -> Self {
         let stage = Stage::default();
         Self { stage, text: text.into(), reasons: Vec::new(), remedies: Vec::new() }
     }
 
-    pub fn at(self, stage: Stage) -> Self {
+    pub(crate) fn at(self, stage: Stage) -> Self {
         Self { stage, ..self }
     }
 
-    pub fn because(mut self, reasons: impl IntoIterator<Item = Reason>) -> Self {
+    pub(crate) fn because(mut self, reasons: impl IntoIterator<Item = Reason>) -> Self {
         self.reasons.extend(reasons);
         self
     }
 
-    pub fn with_remedies(mut self, remedies: impl IntoIterator<Item = Remedy>) -> Self {
+    pub(crate) fn with_remedies(mut self, remedies: impl IntoIterator<Item = Remedy>) -> Self {
         self.remedies.extend(remedies);
         self
     }
 
     /// Adds the answer to a related question as one reason, and adopts its remedies.
-    pub fn explained_by(self, Answer { headline, reasons, remedies, .. }: Answer) -> Self {
+    pub(crate) fn explained_by(self, Answer { headline, reasons, remedies, .. }: Answer) -> Self {
         self.because([Reason::new(headline).because(reasons)]).with_remedies(remedies)
     }
 }
 
 /// Locates a pending transfer at the furthest stage that it has reached.
-pub fn transfer(history: &RequestHistory<'_>) -> Location {
+pub(crate) fn transfer(history: &RequestHistory<'_>) -> Location {
     let context = &history.context;
     if let Some(location) = reused_number::location(history) {
         return location;
@@ -249,12 +249,12 @@ fn rejected_as_busy(history: &RequestHistory<'_>) -> Option<Location> {
     Some(Location::new(text).at(stage).because(missing(&history.context, &reply)))
 }
 
-pub fn is_busy(reply: &TrackedMessage<'_>) -> bool {
+pub(crate) fn is_busy(reply: &TrackedMessage<'_>) -> bool {
     matches!(&*reply.envelope.packet, Packet::Reply(reply, _) if reply.verdict == Verdict::Busy)
 }
 
 /// Locates a pending balance check.
-pub fn balance(history: &RequestHistory<'_>) -> Location {
+pub(crate) fn balance(history: &RequestHistory<'_>) -> Location {
     // A reply in flight ends the wait, whatever became of the other attempts.
     reply_under_way(history)
         .or_else(|| read::location(history))

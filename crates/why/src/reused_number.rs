@@ -28,7 +28,7 @@ pub fn other_payment(world: &World, block: &Block, id: RequestId) -> Option<Tran
 }
 
 /// Names the other payment with a request's number, if a log has one.
-pub fn describe(context: &ExplainContext<'_>, id: RequestId) -> Option<Reason> {
+pub(crate) fn describe(context: &ExplainContext<'_>, id: RequestId) -> Option<Reason> {
     context.up().find_map(|server| {
         server.raft().log().iter().find_map(|(index, block)| {
             let Transaction { to, amount, .. } = other_payment(context.world, block, id)?;
@@ -41,7 +41,7 @@ pub fn describe(context: &ExplainContext<'_>, id: RequestId) -> Option<Reason> {
 }
 
 /// Explains an unknown outcome, and says what the client can do.
-pub fn unknown_outcome(context: &ExplainContext<'_>, id: RequestId) -> Reason {
+pub(crate) fn unknown_outcome(context: &ExplainContext<'_>, id: RequestId) -> Reason {
     Reason::new(
         "The bank has forgotten the outcome for this serial number, or the number may belong to \
          another payment. The request can no longer take effect, so check the balance before \
@@ -66,7 +66,7 @@ fn compacted_block(context: &ExplainContext<'_>, id: RequestId) -> Option<Reason
 }
 
 /// Locates a pending transfer whose number the bank has used, unless that was for this transfer.
-pub fn location(history: &RequestHistory<'_>) -> Option<Location> {
+pub(crate) fn location(history: &RequestHistory<'_>) -> Option<Location> {
     const CANNOT_TELL: &str = "its number is used, and the bank no longer knows for which payment.";
     let context = &history.context;
     let id = history.id;

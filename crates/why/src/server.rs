@@ -32,7 +32,7 @@ use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 use status::{Activity, Impairment, ServerStatus};
 
 /// Explains why a server leads, follows, campaigns, waits or is down.
-pub fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
+pub(crate) fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
     let Some(status) = ServerStatus::in_context(context, id) else {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
@@ -127,7 +127,7 @@ fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
 }
 
 /// Returns the action that brings back a server that is down.
-pub fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
+pub(crate) fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let down = context.world.node(id).and_then(Node::down);
     match down {
         Some(_) if context.world.recover(id).is_err() => damage::remedy(context, id),

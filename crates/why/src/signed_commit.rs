@@ -28,7 +28,7 @@ pub fn awaits_signatures(rules: Rules, leader: &Server, index: Index) -> bool {
 }
 
 /// States the rule, and whom the leader asks for the signatures that commit its block at `height`.
-pub fn awaited(context: &ExplainContext<'_>, leader: &Server, height: Index) -> Reason {
+pub(crate) fn awaited(context: &ExplainContext<'_>, leader: &Server, height: Index) -> Reason {
     let id = leader.id();
     let raft = leader.raft();
     let rules = context.world.config().rules;
@@ -57,7 +57,7 @@ pub fn awaited(context: &ExplainContext<'_>, leader: &Server, height: Index) -> 
 }
 
 /// Says that the block at `index` was committed by the signatures on a later one, if it was.
-pub fn by_later_block(rules: Rules, index: Index, commit: Index) -> Option<Reason> {
+pub(crate) fn by_later_block(rules: Rules, index: Index, commit: Index) -> Option<Reason> {
     (commits_by_signed_block(rules) && commit > index).then(|| {
         Reason::new(format!(
             "That majority signed block {commit}, which covers the blocks before it."

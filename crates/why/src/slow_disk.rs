@@ -10,7 +10,7 @@ use raftbank_bank::base::{ServerId, Set, Span};
 use raftbank_bank::server::Server;
 
 /// Describes a disk that is slower than the cluster's setting.
-pub fn describe(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
+pub(crate) fn describe(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
     let sync = context.world.disk_sync(server);
     let usual = context.world.config().disk_sync;
     (sync > usual).then(|| context.describe(DiskFact::Slow { server, sync, usual }))
@@ -18,7 +18,7 @@ pub fn describe(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason
 
 /// Returns a clause and its reasons if slow disks keep every candidate from getting its votes in
 /// time. `running` are the running voters.
-pub fn no_election(
+pub(crate) fn no_election(
     context: &ExplainContext<'_>,
     running: &[&Server],
 ) -> Option<(String, Vec<Reason>)> {

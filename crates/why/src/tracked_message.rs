@@ -15,7 +15,7 @@ use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, MessageId};
 
 /// A sent message and its outcome. Duplicates count as the message itself.
 #[derive(Clone, Copy)]
-pub struct TrackedMessage<'a> {
+pub(crate) struct TrackedMessage<'a> {
     pub envelope: &'a Envelope,
     /// The event in which it was sent.
     pub sent: &'a Event,
@@ -23,7 +23,7 @@ pub struct TrackedMessage<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub enum MessageOutcome<'a> {
+pub(crate) enum MessageOutcome<'a> {
     /// A copy is due at this time. If that has passed, the copy is buffered at a paused server.
     OnItsWay(Time, MessageId),
     Arrived(&'a Event),
@@ -34,7 +34,7 @@ pub enum MessageOutcome<'a> {
 
 impl<'a> ExplainContext<'a> {
     /// Tracks the latest sent message that matches a predicate.
-    pub fn newest_message(
+    pub(crate) fn newest_message(
         &self,
         is_match: impl Fn(&Envelope) -> bool,
     ) -> Option<TrackedMessage<'a>> {
@@ -44,7 +44,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Tracks the latest Raft message from one server to another that matches a predicate.
-    pub fn newest_between(
+    pub(crate) fn newest_between(
         &self,
         from: ServerId,
         to: ServerId,
@@ -56,7 +56,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Tracks the message that was sent in this event.
-    pub fn track(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
+    pub(crate) fn track(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
         let EventKind::Sent(envelope) = &sent.what else { return None };
         Some(TrackedMessage { envelope, sent, outcome: self.outcome(sent, envelope) })
     }
@@ -98,13 +98,13 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the user's actions that delayed a message.
-    pub fn delays(&self, of: MessageId) -> Vec<&'a Stamped> {
+    pub(crate) fn delays(&self, of: MessageId) -> Vec<&'a Stamped> {
         let holds = |action: &Action| matches!(action.kind(), ActionKind::Delay { message, .. } if message == of);
         self.world.actions().iter().filter(|stamped| holds(&stamped.action)).collect()
     }
 
     /// Returns the event in which a message was sent, given the event of its arrival or loss.
-    pub fn send_event(&self, event: &Event) -> Option<&'a Event> {
+    pub(crate) fn send_event(&self, event: &Event) -> Option<&'a Event> {
         let mut at = self.cause(event)?;
         while !matches!(at.what, EventKind::Sent(_)) {
             if !matches!(at.what, EventKind::Duplicated(_) | EventKind::Tampered(_)) {
@@ -117,13 +117,13 @@ impl<'a> ExplainContext<'a> {
 
     /// Explains why a message has not arrived. `name` is its name in the sentence: `S1's vote
     /// request to S2`.
-    pub fn not_arrived(&self, tracked: &TrackedMessage<'a>, name: &str) -> Option<Reason> {
+    pub(crate) fn not_arrived(&self, tracked: &TrackedMessage<'a>, name: &str) -> Option<Reason> {
         self.undelivered(tracked, Label::Whole(name.to_owned()))
     }
 
     /// Like [`Self::not_arrived`], but the reason can be merged with those for other receivers.
     /// `before` is the text before the receiver's name.
-    pub fn not_arrived_mergeable(
+    pub(crate) fn not_arrived_mergeable(
         &self,
         tracked: &TrackedMessage<'a>,
         before: String,
@@ -153,23 +153,28 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Whether a message due at this time is buffered at its paused receiver.
-    pub fn is_buffered(&self, receiver: Endpoint, due: Time) -> bool {
+    pub(crate) fn is_buffered(&self, receiver: Endpoint, due: Time) -> bool {
         due <= self.now() && matches!(receiver, Endpoint::Server(id) if self.is_paused(id))
     }
 }
 
 /// Whether a message goes from `from` to `to`.
-pub fn between(envelope: &Envelope, from: ServerId, to: ServerId) -> bool {
+pub(crate) fn between(envelope: &Envelope, from: ServerId, to: ServerId) -> bool {
     envelope.from == Endpoint::Server(from) && envelope.to == Endpoint::Server(to)
 }
 
 /// Whether a message is one that replicates a leader's log: an append or a part of a snapshot.
-pub fn is_replication(message: &Message<Block>) -> bool {
+pub(crate) fn is_replication(message: &Message<Block>) -> bool {
     matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_))
 }
 
 /// Whether an append or a snapshot from the leader of a term reaches a follower in this event.
-pub fn hears_leader(event: &Event, follower: ServerId, leader: ServerId, term: Term) -> bool {
+pub(crate) fn hears_leader(
+    event: &Event,
+    follower: ServerId,
+    leader: ServerId,
+    term: Term,
+) -> bool {
     let EventKind::Arrived(envelope) = &event.what else { return false };
     let Some(message) = raft_message(envelope) else { return false };
     between(envelope, leader, follower) && is_replication(message) && message.term() == term

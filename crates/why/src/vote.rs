@@ -17,7 +17,7 @@ use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, Trace};
 use std::sync::Arc;
 
 /// The state of one voter's vote for a candidate, with its explanation.
-pub struct Ballot {
+pub(crate) struct Ballot {
     pub voter: ServerId,
     pub state: BallotState,
     pub reason: Reason,
@@ -43,7 +43,7 @@ enum ReplyProgress {
 }
 
 /// Explains the voter's response to the candidate's latest request.
-pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
+pub(crate) fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
     for server in [voter, candidate] {
         if context.world.node(server).is_none() {
             return Answer::nothing(format!("There is no server {server} in this cluster."));
@@ -76,7 +76,7 @@ pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId
 }
 
 /// Returns the state of each vote for a candidate, its own first.
-pub fn ballots(context: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
+pub(crate) fn ballots(context: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
     let members = candidate.raft().membership();
     let voters = members.all().filter(|voter| members.is_voter(*voter));
     let (own, others): (Vec<_>, Vec<_>) = voters.partition(|voter| *voter == candidate.id());
@@ -140,7 +140,7 @@ fn own_ballot(context: &ExplainContext<'_>, candidate: &Server, pre_vote: bool) 
 }
 
 /// Whether a fact is a server's vote for this candidate in this term.
-pub fn is_vote(fact: &Fact, term: Term, candidate: ServerId) -> bool {
+pub(crate) fn is_vote(fact: &Fact, term: Term, candidate: ServerId) -> bool {
     matches!(fact, Fact::Voted(in_term, whom) if (*in_term, *whom) == (term, candidate))
 }
 
@@ -340,7 +340,7 @@ fn reply(envelope: &Envelope) -> Option<&RequestVoteReply> {
 }
 
 /// Describes how a server won the election of a term.
-pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+pub(crate) fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
     let won = context.election_won(leader, term)?;
     let votes = received_votes(context.trace, leader, term, won);
 

@@ -14,27 +14,27 @@ pub fn took(span: Span) -> String {
 }
 
 /// Formats a point in time: `1.234 s`.
-pub fn timestamp(time: Time) -> String {
+pub(crate) fn timestamp(time: Time) -> String {
     seconds(time.0, 3)
 }
 
 /// Formats `words` followed by the time of an event, or nothing if there is no event.
-pub fn timestamp_after(words: &str, event: Option<&Event>) -> String {
+pub(crate) fn timestamp_after(words: &str, event: Option<&Event>) -> String {
     event.map_or(String::new(), |event| format!("{words}{}", timestamp(event.at)))
 }
 
 /// Formats the age of an event: `35 ms ago`.
-pub fn ago(event: &Event, now: Time) -> String {
+pub(crate) fn ago(event: &Event, now: Time) -> String {
     format!("{} ago", took(now.since(event.at)))
 }
 
 /// Formats a rate: `0.5 %`, `30 %`.
-pub fn percent(rate: Ppm) -> String {
+pub(crate) fn percent(rate: Ppm) -> String {
     random::percent(rate).replace('%', " %")
 }
 
 /// Formats the end of a log: `index 4 in term 2`, or `genesis`.
-pub fn log_end(place: Position) -> String {
+pub(crate) fn log_end(place: Position) -> String {
     match place {
         Position { index: Index::ZERO, .. } => "genesis".to_owned(),
         Position { index, term } => format!("index {index} in term {term}"),
@@ -42,12 +42,12 @@ pub fn log_end(place: Position) -> String {
 }
 
 /// Names a leader: `S2, the leader of term 3`.
-pub fn leader_of(server: ServerId, term: Term) -> String {
+pub(crate) fn leader_of(server: ServerId, term: Term) -> String {
     format!("{server}, the leader of term {term}")
 }
 
 /// Formats servers as a share of the voters: `2 of 5 voters, and 3 are needed.`
-pub fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
+pub(crate) fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
     let shares = Tally::of(members, |id| servers.contains(&id)).shares();
     let share = |share: Share| {
         (share.counted, format!("{} {} needed", share.needed, plural(share.needed, "is", "are")))

@@ -11,7 +11,7 @@ use raftbank_engine::sim::Replay;
 use raftbank_nakamoto::{Comparison, Race, RaceSettings, Settings};
 
 /// Swarm seeds, each with the digest of all events of its run.
-pub const DIGESTS: [(u64, &str); 4] = [
+pub(super) const DIGESTS: [(u64, &str); 4] = [
     (1, "38d50bde14bb6fb6d040609e62fbcd6ad05f7df13db3ad6f095208998cc92f8d"),
     (6, "0a4a00b35cf5c0a63484cd7bcdf02339cdd4eafecdf844f68fe59341d3cba2ec"),
     (10, "96bf8a73f660f83ff1e76e761bbe0165ab1086ab77e4accfa9994d1ba8351b03"),
@@ -35,10 +35,11 @@ check
 ";
 
 /// The digest of all events of that scenario.
-pub const CHAOS_DIGEST: &str = "32026ff294036e0ed406a286fcef2b7e0f63fea8e12492dfb23eddffda9de13f";
+pub(super) const CHAOS_DIGEST: &str =
+    "32026ff294036e0ed406a286fcef2b7e0f63fea8e12492dfb23eddffda9de13f";
 
 /// Computes the digest of that scenario on this machine.
-pub fn chaos_digest() -> String {
+pub(super) fn chaos_digest() -> String {
     replay_chaos().seal().expect("the digest was requested").hash.to_string()
 }
 
@@ -51,11 +52,11 @@ fn replay_chaos() -> Replay {
 }
 
 /// The digest of that scenario under the longest-chain rule, and of a race.
-pub const LONGEST_CHAIN_DIGEST: &str =
+pub(super) const LONGEST_CHAIN_DIGEST: &str =
     "39f2412a09404c99950c6ce2a8080c6f2fbc15ac3dcabe10dea79abf3f041a30";
 
 /// Computes that digest on this machine, from every block, answer and attack.
-pub fn longest_chain_digest() -> String {
+pub(super) fn longest_chain_digest() -> String {
     let comparison = Comparison::of(&replay_chaos().into_simulation(), Settings::default());
     let comparison = comparison.expect("the run is short");
     let record = comparison.other();
@@ -78,11 +79,11 @@ pub fn longest_chain_digest() -> String {
 }
 
 /// The signature of S1 for a vote, with the keys of seed 1.
-pub const SIGNATURE: &str =
+pub(super) const SIGNATURE: &str =
     "ZVnym_N11jit5QSKKFIzjogf-i2_-R1KMT1FK_PSXRnNORGLQ1omj11hyMDEmTcJ2Islm_lRwBWFOvBHT_oLBg";
 
 /// Computes that signature on this machine.
-pub fn signature() -> String {
+pub(super) fn signature() -> String {
     let [s1, s2] = [1, 2].map(|number| ServerId::new(number).expect("a server"));
     let last = BlockId { term: Term(1), height: Index(4), hash: Hash::of(b"a block") };
     let vote = Text::Vote { term: Term(2), candidate: s2, last };

@@ -8,19 +8,19 @@ use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
 
 /// A running `raftbank`, and the address at which it serves the page.
-pub struct Program {
+pub(crate) struct Program {
     pub address: String,
     child: Child,
     _folder: TempDir,
 }
 
 impl Program {
-    pub fn serve(path: OsString) -> io::Result<Self> {
+    pub(crate) fn serve(path: OsString) -> io::Result<Self> {
         Self::start(path, &["serve", "--port", "0", "--no-open"])
     }
 
     /// Runs a command that serves the page and prints its address.
-    pub fn start(path: OsString, arguments: &[&str]) -> io::Result<Self> {
+    pub(crate) fn start(path: OsString, arguments: &[&str]) -> io::Result<Self> {
         // With an empty folder and environment, the program can serve only what is built into it.
         let folder = tempfile::tempdir()?;
         let mut command = Command::new(path);

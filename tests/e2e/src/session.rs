@@ -10,13 +10,13 @@ use tokio::runtime::{Builder, Runtime};
 
 /// Ends a test whose browser hangs. Each wait has its own timeout, so this one leaves a long test
 /// enough time on a busy machine.
-pub const TEST_TIMEOUT: Duration = Duration::from_secs(480);
+pub(crate) const TEST_TIMEOUT: Duration = Duration::from_secs(480);
 
 /// The browsers that show a blank tab, and wait for a test.
 static IDLE: Mutex<Vec<Session>> = Mutex::new(Vec::new());
 
 /// A browser with its driver.
-pub struct Session {
+pub(crate) struct Session {
     pub page: Page,
     frames: Frames,
     driver: Driver,
@@ -26,7 +26,7 @@ pub struct Session {
 
 impl Session {
     /// Opens an address in an idle browser, or else in a new one. Returns `None` if that hangs.
-    pub fn open(browser: Browser, frames: Frames, address: &str) -> Option<Self> {
+    pub(crate) fn open(browser: Browser, frames: Frames, address: &str) -> Option<Self> {
         let fits = |other: &mut Self| other.driver.browser() == browser && other.frames == frames;
         let reused = idle().extract_if(.., fits).next();
         if let Some(mut session) = reused {
@@ -40,23 +40,23 @@ impl Session {
     }
 
     /// Runs a future, and gives up after `limit`.
-    pub fn run_for<T>(&self, limit: Duration, future: impl Future<Output = T>) -> Option<T> {
+    pub(crate) fn run_for<T>(&self, limit: Duration, future: impl Future<Output = T>) -> Option<T> {
         run_for(&self.runtime, limit, future)
     }
 
     /// Leaves the browser to a later test, unless its tabs cannot be closed.
-    pub fn release(self) {
+    pub(crate) fn release(self) {
         match self.run_for(WAIT_TIMEOUT, self.page.close_tabs()) {
             Some(Ok(())) => idle().push(self),
             Some(Err(_)) | None => self.close(),
         }
     }
 
-    pub fn close(self) {
+    pub(crate) fn close(self) {
         run_for(&self.runtime, WAIT_TIMEOUT, self.page.close());
     }
 
-    pub fn close_idle() {
+    pub(crate) fn close_idle() {
         idle().drain(..).for_each(Self::close);
     }
 }

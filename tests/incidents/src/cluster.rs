@@ -22,7 +22,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const WAIT_MAX: Duration = Duration::from_secs(120);
 
 /// The servers of one incident, with their proxies and probes. Dropping it kills them.
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub driver: Arc<dyn Driver>,
     pub nodes: Vec<Node>,
     pub truth: Truth,
@@ -38,7 +38,7 @@ pub struct Cluster {
 }
 
 /// Returns the name of a server's log. It does not give away the server's name.
-pub fn log_name(server: usize) -> String {
+pub(crate) fn log_name(server: usize) -> String {
     format!("{server}.log")
 }
 
@@ -46,7 +46,7 @@ impl Cluster {
     /// Starts three servers that log into this folder, and waits until all are voters.
     ///
     /// Without proxies no link can be broken, but a dead server's port refuses connections.
-    pub fn start(product: Product, has_proxies: bool, logs: &Path) -> Result<Self> {
+    pub(crate) fn start(product: Product, has_proxies: bool, logs: &Path) -> Result<Self> {
         let data = tempfile::tempdir()?;
         let driver = product.driver();
         let (write_sender, writes) = mpsc::channel();
@@ -80,7 +80,7 @@ impl Cluster {
 
     /// Kills all servers and returns the record. The record and the logs end just before, because
     /// one server may report another's end, which is no part of the incident.
-    pub fn finish(mut self) -> Result<Truth> {
+    pub(crate) fn finish(mut self) -> Result<Truth> {
         // Note where each log ends now, to cut it back to that length after the kills.
         let mut logs = Vec::new();
         for server in self.running() {
@@ -94,7 +94,7 @@ impl Cluster {
     }
 
     /// Starts a server's process, and does not wait for it.
-    pub fn spawn(&mut self, server: usize) -> Result<()> {
+    pub(crate) fn spawn(&mut self, server: usize) -> Result<()> {
         let node = &self.nodes[server];
         let members = &self.nodes[..FOUNDERS.max(server + 1)];
         fs::create_dir_all(&node.folder)?;
@@ -128,7 +128,7 @@ impl Cluster {
     }
 
     /// Waits until a spawned server answers or has exited.
-    pub fn activate(&mut self, server: usize) -> Result<()> {
+    pub(crate) fn activate(&mut self, server: usize) -> Result<()> {
         let driver = self.driver.clone();
         let node = self.nodes[server].clone();
         poll("a server is activated", || driver.activate(&node))?;
@@ -143,12 +143,12 @@ impl Cluster {
         Ok(())
     }
 
-    pub fn start_server(&mut self, server: usize) -> Result<()> {
+    pub(crate) fn start_server(&mut self, server: usize) -> Result<()> {
         self.spawn(server)?;
         self.activate(server)
     }
 
-    pub fn kill(&mut self, server: usize) {
+    pub(crate) fn kill(&mut self, server: usize) {
         if let Some(mut process) = self.processes[server].take() {
             // It may have exited already.
             _ = process.kill();
@@ -158,7 +158,7 @@ impl Cluster {
     }
 
     /// Asks a server to shut down, and waits until it has.
-    pub fn stop(&mut self, server: usize, signal: &'static str) -> Result<()> {
+    pub(crate) fn stop(&mut self, server: usize, signal: &'static str) -> Result<()> {
         self.signal(server, signal, ProcessState::Changing)?;
         poll("a server exits", || self.has_exited(server).then_some(()))?;
         self.record(server, ProcessState::Stopped);
@@ -166,7 +166,12 @@ impl Cluster {
     }
 
     /// Sends a signal such as `STOP` to a server, and records that it is then in `state`.
-    pub fn signal(&mut self, server: usize, name: &'static str, state: ProcessState) -> Result<()> {
+    pub(crate) fn signal(
+        &mut self,
+        server: usize,
+        name: &'static str,
+        state: ProcessState,
+    ) -> Result<()> {
         let id = self.processes[server].as_ref().ok_or(Error::Signal(name))?.id();
         // A signal takes effect at an unknown moment while the shell runs.
         self.record(server, ProcessState::Changing);
@@ -176,7 +181,7 @@ impl Cluster {
     }
 
     /// Records that a server is in this state from now on. A stopped server loses its probe.
-    pub fn record(&mut self, server: usize, state: ProcessState) {
+    pub(crate) fn record(&mut self, server: usize, state: ProcessState) {
         if state == ProcessState::Stopped {
             self.probes[server] = None;
         }
@@ -184,7 +189,7 @@ impl Cluster {
     }
 
     /// Waits until every connected server has a leader, and that leader commits a write.
-    pub fn wait_for_leader(&mut self) -> Result<usize> {
+    pub(crate) fn wait_for_leader(&mut self) -> Result<usize> {
         let status = |server: usize| self.driver.status(&self.nodes[server]);
         let leader = poll("the servers have a leader", || {
             // Every connected server must know a leader, and exactly one must claim to be it.
@@ -206,7 +211,7 @@ impl Cluster {
         Ok(leader.server)
     }
 
-    pub fn wait_for_voters(&mut self, count: usize) -> Result<()> {
+    pub(crate) fn wait_for_voters(&mut self, count: usize) -> Result<()> {
         let leader = self.wait_for_leader()?;
         let voters = || self.driver.voter_count(&self.nodes[leader]);
         poll("the membership is complete", || voters().filter(|found| *found == count).map(drop))
@@ -214,7 +219,7 @@ impl Cluster {
 
     /// Records an outage from now, when the leader has just failed, until the last moment at which
     /// no connected server's log had grown.
-    pub fn record_election(&mut self) -> Result<()> {
+    pub(crate) fn record_election(&mut self) -> Result<()> {
         let start = now_us();
         // The old leader's last messages may still be in flight.
         thread::sleep(2 * POLL_INTERVAL);
@@ -273,7 +278,7 @@ impl Drop for Cluster {
 }
 
 /// Repeats an attempt until it succeeds.
-pub fn poll<T>(goal: &'static str, mut attempt: impl FnMut() -> Option<T>) -> Result<T> {
+pub(crate) fn poll<T>(goal: &'static str, mut attempt: impl FnMut() -> Option<T>) -> Result<T> {
     let start = Instant::now();
     while start.elapsed() < WAIT_MAX {
         if let Some(result) = attempt() {

@@ -3,10 +3,10 @@
 use std::io;
 use std::path::PathBuf;
 
-pub type Result<T> = std::result::Result<T, Error>;
+pub(crate) type Result<T> = std::result::Result<T, Error>;
 
 #[derive(Debug, thiserror::Error)]
-pub enum Error {
+pub(crate) enum Error {
     #[error("cannot start {0}, which must be on PATH: {1}")]
     Start(String, io::Error),
     #[error("cannot find etcd's version in the output of `etcd --version`: {0:?}")]

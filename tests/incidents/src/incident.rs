@@ -19,7 +19,7 @@ const STEP: Duration = Duration::from_secs(3);
 
 /// A fault to stage. `is_of_network` relies on the order: faults of links come last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
-pub enum Incident {
+pub(crate) enum Incident {
     /// No fault.
     Calm,
     /// The leader is killed, and started again after an election.
@@ -68,12 +68,12 @@ pub enum Incident {
 
 impl Incident {
     /// Whether only links fail, while all servers keep running.
-    pub fn is_of_network(self) -> bool {
+    pub(crate) fn is_of_network(self) -> bool {
         self >= Self::CutFollower
     }
 
     /// Stages the incident on a new cluster, whose logs go into this folder.
-    pub fn stage(self, product: Product, logs: &Path) -> Result<Truth> {
+    pub(crate) fn stage(self, product: Product, logs: &Path) -> Result<Truth> {
         let mut cluster = Cluster::start(product, self.is_of_network(), logs)?;
         let leader = settle(&mut cluster)?;
         cluster.truth.subjects = self.play(&mut cluster, leader)?;

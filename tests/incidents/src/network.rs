@@ -16,10 +16,10 @@ use std::{fs, io, thread};
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// The sender and the receiver of some bytes, whichever of them opened the connection.
-pub type Link = (usize, usize);
+pub(crate) type Link = (usize, usize);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub(crate) enum Fault {
     /// Bytes wait until the fault ends, as TCP's do while packets are dropped.
     Hold,
     /// Connections are closed, new ones at once.
@@ -29,7 +29,7 @@ pub enum Fault {
 
 /// The proxies of one cluster. Their threads end when it is dropped.
 #[derive(Default)]
-pub struct Network(Arc<Shared>);
+pub(crate) struct Network(Arc<Shared>);
 
 #[derive(Default)]
 struct Shared {
@@ -49,7 +49,7 @@ struct State {
 
 impl Network {
     /// Forwards the port that a server advertises to the one that it listens on.
-    pub fn add_proxy(&self, server: usize, node: &Node) -> Result<()> {
+    pub(crate) fn add_proxy(&self, server: usize, node: &Node) -> Result<()> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, node.advertised_port))?;
         listener.set_nonblocking(true)?;
         let shared = self.0.clone();
@@ -69,12 +69,12 @@ impl Network {
         Ok(())
     }
 
-    pub fn set_process(&self, server: usize, id: u32) {
+    pub(crate) fn set_process(&self, server: usize, id: u32) {
         self.0.lock().processes.insert(server, id);
     }
 
     /// Applies a fault to these links until the next `heal`.
-    pub fn break_links(&self, links: &[Link], fault: Fault) {
+    pub(crate) fn break_links(&self, links: &[Link], fault: Fault) {
         let mut state = self.0.lock();
         state.faults.extend(links.iter().map(|link| (*link, fault)));
         for (link, connection) in &state.connections {
@@ -85,7 +85,7 @@ impl Network {
         }
     }
 
-    pub fn heal(&self) {
+    pub(crate) fn heal(&self) {
         self.0.lock().faults.clear();
         self.0.changed.notify_all();
     }

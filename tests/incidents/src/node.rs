@@ -10,12 +10,12 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::Duration;
 
 /// The servers' names. The last server runs only in a membership change.
-pub const NAMES: [&str; 4] = ["alpha", "bravo", "charlie", "delta"];
+pub(crate) const NAMES: [&str; 4] = ["alpha", "bravo", "charlie", "delta"];
 /// The number of servers that a cluster starts with.
-pub const FOUNDERS: usize = 3;
+pub(crate) const FOUNDERS: usize = 3;
 
 #[derive(Clone, Debug)]
-pub struct Node {
+pub(crate) struct Node {
     pub name: &'static str,
     /// The working directory, which a wipe empties.
     pub folder: PathBuf,
@@ -30,7 +30,7 @@ pub struct Node {
 }
 
 impl Node {
-    pub fn new(name: &'static str, parent: &Path, has_proxy: bool) -> Result<Self> {
+    pub(crate) fn new(name: &'static str, parent: &Path, has_proxy: bool) -> Result<Self> {
         let raft_port = free_port()?;
         Ok(Self {
             name,
@@ -44,11 +44,11 @@ impl Node {
         })
     }
 
-    pub fn get(&self, path: &str) -> Option<Value> {
+    pub(crate) fn get(&self, path: &str) -> Option<Value> {
         self.request("GET", path, "")
     }
 
-    pub fn post(&self, path: &str, body: Value) -> Option<Value> {
+    pub(crate) fn post(&self, path: &str, body: Value) -> Option<Value> {
         self.request("POST", path, &body.to_string())
     }
 
@@ -68,7 +68,7 @@ impl Node {
     }
 }
 
-pub fn url(port: u16) -> String {
+pub(crate) fn url(port: u16) -> String {
     format!("http://127.0.0.1:{port}")
 }
 

@@ -14,12 +14,12 @@ use std::time::Duration;
 const WRITE_INTERVAL: Duration = Duration::from_millis(150);
 
 /// A handle whose drop ends the client's thread.
-pub struct Probe {
+pub(crate) struct Probe {
     _stop: Sender<()>,
 }
 
 impl Probe {
-    pub fn start(driver: Arc<dyn Driver>, node: Node, writes: Sender<Interval>) -> Self {
+    pub(crate) fn start(driver: Arc<dyn Driver>, node: Node, writes: Sender<Interval>) -> Self {
         let (_stop, stopped) = mpsc::channel();
         thread::spawn(move || {
             while stopped.recv_timeout(WRITE_INTERVAL) == Err(RecvTimeoutError::Timeout) {

@@ -12,12 +12,12 @@ use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
 /// The folder of an incident's logs, and the file of its truth.
-pub const LOGS: &str = "logs";
-pub const TRUTH: &str = "truth.json";
+pub(crate) const LOGS: &str = "logs";
+pub(crate) const TRUTH: &str = "truth.json";
 
 /// Packs the named incidents of a folder. The archive holds neither the folder's path nor the
 /// files' owners and times, so it says nothing about this machine that the logs do not.
-pub fn pack(folder: &Path, incidents: &[String], archive: &Path) -> io::Result<()> {
+pub(crate) fn pack(folder: &Path, incidents: &[String], archive: &Path) -> io::Result<()> {
     let mut files = Vec::new();
     for incident in incidents.iter().map(PathBuf::from) {
         files.push(incident.join(TRUTH));
@@ -41,7 +41,7 @@ pub fn pack(folder: &Path, incidents: &[String], archive: &Path) -> io::Result<(
 }
 
 /// Unpacks an archive into a new folder, where no earlier incident can be taken for one of its own.
-pub fn unpack(archive: &Path) -> io::Result<TempDir> {
+pub(crate) fn unpack(archive: &Path) -> io::Result<TempDir> {
     let mut reader = tar::Archive::new(GzDecoder::new(File::open(archive)?));
     let folder = TempDir::with_prefix("incidents-")?;
     reader.unpack(folder.path())?;

@@ -5,11 +5,11 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-pub type Interval = Range<u64>;
+pub(crate) type Interval = Range<u64>;
 
 /// All that is known for certain about one incident. The log reader's report is graded against it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Truth {
+pub(crate) struct Truth {
     /// The changes of the processes' states, in order.
     pub changes: Vec<Change>,
     /// The leaders at moments when all running servers had one and a write succeeded.
@@ -23,14 +23,14 @@ pub struct Truth {
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub struct Change {
+pub(crate) struct Change {
     pub at_us: u64,
     pub server: usize,
     pub state: ProcessState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ProcessState {
+pub(crate) enum ProcessState {
     /// The process is starting or stopping, so that both "up" and "down" are true of it.
     Changing,
     Running,
@@ -39,7 +39,7 @@ pub enum ProcessState {
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub struct Leader {
+pub(crate) struct Leader {
     pub at_us: u64,
     pub server: usize,
     pub term: Option<u64>,
@@ -47,20 +47,20 @@ pub struct Leader {
 
 impl Truth {
     /// Returns the longest intervals that can lie between one commit of a write and the next.
-    pub fn write_gaps(&self) -> impl Iterator<Item = Interval> {
+    pub(crate) fn write_gaps(&self) -> impl Iterator<Item = Interval> {
         let starts = [0].into_iter().chain(self.writes.iter().map(|write| write.start));
         let ends = self.writes.iter().map(|write| write.end).chain([u64::MAX]);
         starts.zip(ends).map(|(start, end)| start..end)
     }
 
     /// Returns a server's states, in order. The last one has no end.
-    pub fn states(&self, server: usize) -> Vec<(ProcessState, Interval)> {
+    pub(crate) fn states(&self, server: usize) -> Vec<(ProcessState, Interval)> {
         let changes = || self.changes.iter().filter(|change| change.server == server);
         let ends = changes().skip(1).map(|change| change.at_us).chain([u64::MAX]);
         changes().zip(ends).map(|(change, end)| (change.state, change.at_us..end)).collect()
     }
 }
 
-pub fn now_us() -> u64 {
+pub(crate) fn now_us() -> u64 {
     SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros() as u64
 }

@@ -14,7 +14,7 @@ type Graph = BTreeMap<String, BTreeMap<String, String>>;
 
 /// Describes one cycle, with a line for each import in it. `sources` are pairs of a path under
 /// `src` and the file's text.
-pub fn find(sources: &[(String, String)]) -> Option<String> {
+pub(super) fn find(sources: &[(String, String)]) -> Option<String> {
     let graph = import_graph(sources);
     let mut acyclic = BTreeSet::new();
     let cycle =

@@ -5,7 +5,7 @@ use super::scan::{CratePath, Token, crate_paths, tokens};
 
 /// The set of import rules that applies to a crate.
 #[derive(Clone, Copy)]
-pub enum Part {
+pub(super) enum Part {
     /// The bank and the simulation.
     Engine,
     Page,
@@ -60,7 +60,7 @@ const BROWSER_CRATES: [&str; 6] =
     ["js_sys", "serde_wasm_bindgen", "wasm_bindgen", "wasm_bindgen_futures", "web_sys", "yew"];
 
 /// Returns a message for each rule that a source file violates. `file` is its path under `src`.
-pub fn violations(part: Part, file: &str, source: &str) -> Vec<String> {
+pub(super) fn violations(part: Part, file: &str, source: &str) -> Vec<String> {
     let tokens = tokens(source);
     let mut found = Vec::new();
     match part {
@@ -153,12 +153,12 @@ fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
 }
 
 /// Whether a file with this module path contains only tests or test helpers.
-pub fn is_test(module: &[String]) -> bool {
+pub(super) fn is_test(module: &[String]) -> bool {
     module.iter().any(|name| name.ends_with("tests") || name == "testing")
 }
 
 /// Returns a file's module path: `["bank", "request"]` for `bank/request.rs`.
-pub fn module_of(file: &str) -> Vec<String> {
+pub(super) fn module_of(file: &str) -> Vec<String> {
     let stem = file.strip_suffix(".rs").unwrap_or(file);
     let stem = stem.strip_suffix("/mod").unwrap_or(stem);
     stem.split('/').map(str::to_owned).collect()

@@ -4,7 +4,7 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
 /// An identifier, keyword or punctuation mark. `::` is one token, and every literal becomes `"`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Token {
+pub(super) struct Token {
     pub text: String,
     /// The line number, starting at 1.
     pub line: usize,
@@ -12,13 +12,13 @@ pub struct Token {
 
 impl Token {
     /// Whether this is an identifier or a keyword.
-    pub fn is_word(&self) -> bool {
+    pub(super) fn is_word(&self) -> bool {
         self.text.starts_with(|first: char| first.is_alphabetic() || first == '_')
     }
 }
 
 /// Tokenizes a source file, dropping comments and the contents of literals.
-pub fn tokens(source: &str) -> Vec<Token> {
+pub(super) fn tokens(source: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     flatten(source.parse().expect("the source is Rust"), &mut tokens);
     tokens
@@ -47,7 +47,7 @@ fn flatten(stream: TokenStream, tokens: &mut Vec<Token>) {
 
 /// A path from the crate's root: `["raft", "Message"]` for `crate::raft::Message`.
 #[derive(Debug, PartialEq, Eq)]
-pub struct CratePath {
+pub(super) struct CratePath {
     pub segments: Vec<String>,
     /// The line on which the path starts.
     pub line: usize,
@@ -55,7 +55,7 @@ pub struct CratePath {
 
 /// Finds all paths that start with `crate`, `super` or `self`, and resolves them against `module`,
 /// the file's own module path.
-pub fn crate_paths(tokens: &[Token], module: &[String]) -> Vec<CratePath> {
+pub(super) fn crate_paths(tokens: &[Token], module: &[String]) -> Vec<CratePath> {
     let mut paths = Vec::new();
     // The module at each open brace: `mod name {` enters a child, any other brace does not.
     let mut scopes = vec![module.to_vec()];

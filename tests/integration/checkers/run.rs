@@ -11,34 +11,34 @@ use raftbank::trace::Event;
 use rand::RngExt;
 
 /// A run's events, in the batches in which they were drained.
-pub struct Recorded {
+pub(super) struct Recorded {
     pub config: Config,
     pub batches: Vec<Vec<Event>>,
 }
 
 impl Recorded {
     /// Returns checkers that have seen no event yet.
-    pub fn checkers(&self) -> Checkers {
+    pub(super) fn checkers(&self) -> Checkers {
         self.checkers_with_difficulty(self.config.difficulty)
     }
 
     /// Like `checkers`, but expecting this proof-of-work difficulty.
-    pub fn checkers_with_difficulty(&self, difficulty: u8) -> Checkers {
+    pub(super) fn checkers_with_difficulty(&self, difficulty: u8) -> Checkers {
         let opening = self.config.opening().expect("the configuration opens a bank");
         let founders = Membership::of(self.config.server_ids());
         Checkers::new(&opening, &self.genesis(), &founders, difficulty)
     }
 
-    pub fn genesis(&self) -> Block {
+    pub(super) fn genesis(&self) -> Block {
         chain::genesis(&self.config.opening().expect("the configuration opens a bank"))
     }
 
-    pub fn events(&self) -> impl Iterator<Item = &Event> {
+    pub(super) fn events(&self) -> impl Iterator<Item = &Event> {
         self.batches.iter().flatten()
     }
 
     /// Returns checkers that have seen all events.
-    pub fn checked(&self) -> Checkers {
+    pub(super) fn checked(&self) -> Checkers {
         let mut checkers = self.checkers();
         self.events().for_each(|event| checkers.observe(event));
         checkers
@@ -47,7 +47,7 @@ impl Recorded {
 
 /// Records a run with crashes, partitions, loss and duplication, healed at the end. The difficulty
 /// is low to save time.
-pub fn random(seed: u64, servers: u8, rounds: u32) -> Recorded {
+pub(super) fn random(seed: u64, servers: u8, rounds: u32) -> Recorded {
     let network =
         channel::Settings { loss: 20_000, duplication: 20_000, ..channel::Settings::default() };
     let config = Config { servers, difficulty: 2, network, ..Config::default() };

@@ -53,7 +53,7 @@ fn program(arguments: &[&str]) -> Command {
 
 /// Runs a shell script in which `raftbank` is the program under test.
 #[cfg(unix)]
-pub fn in_shell(shell: &str, script: &str, folder: &Path) -> Output {
+pub(crate) fn in_shell(shell: &str, script: &str, folder: &Path) -> Output {
     let script = format!("raftbank() {{ \"$PROGRAM\" \"$@\"; }}\n{script}");
     let mut command = Command::new(shell);
     command.env("PROGRAM", env!("CARGO_BIN_EXE_raftbank")).current_dir(folder);

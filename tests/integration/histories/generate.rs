@@ -14,14 +14,14 @@ use rand::RngExt;
 const CLIENTS: u8 = 3;
 
 /// A linearizable history, and the random stream for altering it.
-pub struct Generated {
+pub(super) struct Generated {
     pub history: History,
     rng: Rng,
 }
 
 /// Generates a linearizable history. Operations take effect one at a time, but are invoked earlier
 /// and return later, so that they overlap.
-pub fn honest(seed: u64) -> Generated {
+pub(super) fn honest(seed: u64) -> Generated {
     let mut rng = stream(seed, "histories");
     let accounts = AccountId::first(CLIENTS);
     let opening = accounts.map(|account| (account, rng.random_range(0..6))).collect();
@@ -74,7 +74,7 @@ fn execute(
 }
 
 /// Generates a history and then changes an answer, a time, or the order of the writes.
-pub fn altered(seed: u64) -> History {
+pub(super) fn altered(seed: u64) -> History {
     let Generated { mut history, mut rng } = honest(seed);
     let at = rng.random_range(0..history.operations.len() as u64) as usize;
     match rng.random_range(0..4) {

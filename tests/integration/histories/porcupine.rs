@@ -55,12 +55,12 @@ impl Model for Bank {
 /// Whether any linearization exists. The recorded order of writes is ignored. An unanswered
 /// transfer may be ordered last, where it has no effect, and an unanswered balance check is
 /// dropped.
-pub fn accepts(history: &History) -> bool {
+pub(super) fn accepts(history: &History) -> bool {
     porcupine_rs::check_operations(&steps(history))
 }
 
 /// Like [`accepts`], but gives up on a history whose search takes too long.
-pub fn accepts_in_time(history: &History) -> Option<bool> {
+pub(super) fn accepts_in_time(history: &History) -> Option<bool> {
     match porcupine_rs::check_operations_timeout(&steps(history), Duration::from_secs(2)) {
         CheckResult::Ok => Some(true),
         CheckResult::Illegal => Some(false),

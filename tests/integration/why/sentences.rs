@@ -7,11 +7,11 @@ use raftbank::trace::Trace;
 use raftbank::why::{Answer, answer};
 
 /// Three quiet servers whose messages take 10 ms each, and clients that wait long for a reply.
-pub const CLUSTER: &str =
+pub(super) const CLUSTER: &str =
     "cluster servers=3 leader=S1 difficulty=4 timeout=10s delay=10ms-10ms; run until quiet";
 
 /// Plays statements that are separated by semicolons or by line breaks.
-pub fn play(statements: &str) -> Simulation {
+pub(super) fn play(statements: &str) -> Simulation {
     let text = format!("# A test of Why.\n{}\n", statements.replace("; ", "\n"));
     let scenario = Scenario::parse(&text).expect("the scenario parses");
     let (_, simulation) =
@@ -20,14 +20,14 @@ pub fn play(statements: &str) -> Simulation {
 }
 
 /// Asks a question at the end of these statements.
-pub fn ask(statements: &str, question: &str) -> Answer {
+pub(super) fn ask(statements: &str, question: &str) -> Answer {
     let simulation = play(statements);
     let question = question.parse().expect("the question parses");
     answer(simulation.world(), simulation.trace(), &question)
 }
 
 /// Like [`ask`], but with a trace that keeps only the latest events.
-pub fn ask_with_short_trace(statements: &str, question: &str, kept: usize) -> Answer {
+pub(super) fn ask_with_short_trace(statements: &str, question: &str, kept: usize) -> Answer {
     let simulation = play(statements);
     let mut trace = Trace::new(kept);
     simulation.trace().iter().for_each(|event| trace.push(event.clone()));
@@ -35,7 +35,7 @@ pub fn ask_with_short_trace(statements: &str, question: &str, kept: usize) -> An
 }
 
 #[track_caller]
-pub fn assert_says(answer: &Answer, said: &[&str], unsaid: &[&str]) {
+pub(super) fn assert_says(answer: &Answer, said: &[&str], unsaid: &[&str]) {
     let text = answer.to_string();
     for phrase in said {
         assert!(text.contains(phrase), "'{phrase}' is missing from:\n{text}");
@@ -46,6 +46,6 @@ pub fn assert_says(answer: &Answer, said: &[&str], unsaid: &[&str]) {
 }
 
 /// Returns the names of the legs of a request's path.
-pub fn parts(answer: &Answer) -> Vec<&'static str> {
+pub(super) fn parts(answer: &Answer) -> Vec<&'static str> {
     answer.path.iter().map(|leg| leg.part).collect()
 }

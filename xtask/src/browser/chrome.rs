@@ -22,13 +22,13 @@ const PLACES: [&str; 9] = [
 ];
 
 /// Returns the browser that `CHROME` names, or else an installed one, or else the downloaded one.
-pub fn find_browser() -> Result<Option<PathBuf>> {
+pub(crate) fn find_browser() -> Result<Option<PathBuf>> {
     let downloaded = Download::Browser.find_in(&tools_folder()?);
     Ok(named_in("CHROME")?.or_else(|| installed(&PLACES)).or(downloaded))
 }
 
 /// Returns the driver that `CHROMEDRIVER` names, or else one that can drive this browser.
-pub fn find_driver(browser: Option<&Path>) -> Result<Option<PathBuf>> {
+pub(crate) fn find_driver(browser: Option<&Path>) -> Result<Option<PathBuf>> {
     if let Some(driver) = named_in("CHROMEDRIVER")? {
         return Ok(Some(driver));
     }
@@ -41,7 +41,7 @@ pub fn find_driver(browser: Option<&Path>) -> Result<Option<PathBuf>> {
 
 /// Returns the loader's error if the browser is the downloaded one, and does not start. The archive
 /// for Linux relies on system libraries, which a machine without a desktop lacks.
-pub fn loader_error() -> Result<Option<String>> {
+pub(crate) fn loader_error() -> Result<Option<String>> {
     let downloaded = Download::Browser.find_in(&tools_folder()?).filter(|_| OS == "linux");
     let browser = find_browser()?.filter(|browser| Some(browser) == downloaded.as_ref());
     Ok(browser.and_then(|browser| match Command::new(browser).arg("--version").output() {
@@ -52,7 +52,7 @@ pub fn loader_error() -> Result<Option<String>> {
 }
 
 /// Returns a browser's milestone: the first number of its version, which its driver must share.
-pub fn milestone_of_browser(browser: &Path) -> Option<u32> {
+pub(crate) fn milestone_of_browser(browser: &Path) -> Option<u32> {
     if !cfg!(windows) {
         return printed_milestone(browser);
     }
@@ -73,7 +73,7 @@ fn milestone_in(version: &str) -> Option<u32> {
 
 /// An archive of Chrome for Testing, the builds that Google publishes for automated tests.
 #[derive(Clone, Copy)]
-pub enum Download {
+pub(crate) enum Download {
     /// The current stable browser.
     Browser,
     Driver {
@@ -83,7 +83,7 @@ pub enum Download {
 
 impl Download {
     /// Returns the name of the folder in the tool cache into which the archive is unpacked.
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         match self {
             Self::Browser => "chrome".to_owned(),
             Self::Driver { milestone } => format!("chromedriver-{milestone}"),
@@ -91,7 +91,7 @@ impl Download {
     }
 
     /// Returns the path of the program within the archive.
-    pub fn program(self) -> PathBuf {
+    pub(crate) fn program(self) -> PathBuf {
         const MACOS_APP: &str = "Google Chrome for Testing";
         let (product, file) = match self {
             Self::Browser if OS == "macos" => {
@@ -104,13 +104,13 @@ impl Download {
     }
 
     /// Returns the program, if it has been downloaded into this tool cache.
-    pub fn find_in(self, tools: &Path) -> Option<PathBuf> {
+    pub(crate) fn find_in(self, tools: &Path) -> Option<PathBuf> {
         Some(tools.join(self.name()).join(self.program())).filter(|program| program.is_file())
     }
 }
 
 /// Returns this machine's name in Chrome for Testing. Only its index knows whether a build exists.
-pub fn platform() -> String {
+pub(crate) fn platform() -> String {
     match (OS, ARCH) {
         ("linux", "x86_64") => "linux64".to_owned(),
         ("linux", "aarch64") => "linux-arm64".to_owned(),

@@ -1,6 +1,6 @@
 //! Finds the browsers and WebDriver servers that the browser tests need.
 
-pub mod chrome;
+pub(crate) mod chrome;
 
 use crate::build_env::{find_on_path, is_snap};
 use crate::error::{Result, TaskError};
@@ -16,22 +16,22 @@ const FIREFOX_PLACES: [&str; 4] = [
     r"C:\Program Files\Mozilla Firefox\firefox.exe",
 ];
 
-pub const CHROMIUM_ADVICE: &str = "Chromium or Chrome with a chromedriver of the same version \
+pub(crate) const CHROMIUM_ADVICE: &str = "Chromium or Chrome with a chromedriver of the same version \
     (https://googlechromelabs.github.io/chrome-for-testing), on PATH or named in the variables \
     CHROME and CHROMEDRIVER. A snap does not work";
 
-pub const FIREFOX_ADVICE: &str =
+pub(crate) const FIREFOX_ADVICE: &str =
     "Firefox, on PATH or named in the variable FIREFOX. A snap does not work";
 
-pub const ANY_ADVICE: &str = "Firefox, or Chrome with a chromedriver of the same version, on PATH \
+pub(crate) const ANY_ADVICE: &str = "Firefox, or Chrome with a chromedriver of the same version, on PATH \
     or named in the variables FIREFOX, CHROME and CHROMEDRIVER. A snap does not work";
 
-pub const LIBRARIES_ADVICE: &str = "the system libraries of the downloaded Chrome, which the file \
+pub(crate) const LIBRARIES_ADVICE: &str = "the system libraries of the downloaded Chrome, which the file \
     deb.deps beside it lists. On Debian and Ubuntu, repeat the command with --yes";
 
 /// A browser in which tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Browser {
+pub(crate) enum Browser {
     Chromium,
     Firefox,
     WebKit,
@@ -41,7 +41,7 @@ impl Browser {
     /// Returns the browser for the tests that need only one. If only one of `CHROME` and `FIREFOX` is
     /// set, that decides. Otherwise it is Chromium if its driver is there too, or else Firefox, whose
     /// driver cargo can install. With neither, Chromium is to be installed.
-    pub fn preferred() -> Result<Self> {
+    pub(crate) fn preferred() -> Result<Self> {
         let is_firefox = match (named_in("CHROME")?, named_in("FIREFOX")?) {
             (Some(_), None) => false,
             (None, Some(_)) => true,
@@ -51,7 +51,7 @@ impl Browser {
     }
 
     /// Returns the start of the names of this browser's end-to-end tests.
-    pub fn prefix(self) -> &'static str {
+    pub(crate) fn prefix(self) -> &'static str {
         match self {
             Self::Chromium => "chromium::",
             Self::Firefox => "firefox::",
@@ -59,13 +59,13 @@ impl Browser {
         }
     }
 
-    pub fn is_installed(self) -> Result<bool> {
+    pub(crate) fn is_installed(self) -> Result<bool> {
         let lacks_libraries = self == Self::Chromium && chrome::loader_error()?.is_some();
         Ok(!lacks_libraries && self.programs()?.iter().all(|(_, program)| program.is_some()))
     }
 
     /// Passes the paths of the browser and its driver to a child process.
-    pub fn pass_to(self, command: &mut Command) -> Result<()> {
+    pub(crate) fn pass_to(self, command: &mut Command) -> Result<()> {
         for (variable, program) in self.programs()? {
             command.envs(program.map(|program| (variable, program)));
         }
@@ -73,7 +73,7 @@ impl Browser {
     }
 
     /// Returns the browser's path, if it is installed. For WebKit, that is its driver's.
-    pub fn program(self) -> Result<Option<PathBuf>> {
+    pub(crate) fn program(self) -> Result<Option<PathBuf>> {
         Ok(match self {
             Self::Chromium => chrome::find_browser()?,
             Self::Firefox => named_in("FIREFOX")?.or_else(|| installed(&FIREFOX_PLACES)),

@@ -12,7 +12,7 @@ use zip::write::SimpleFileOptions;
 use zip::{ZipArchive, ZipWriter};
 
 /// Packs a folder, so that unpacking the archive gives one folder of the same name.
-pub fn pack(folder: &Path, archive: &Path) -> Result<()> {
+pub(super) fn pack(folder: &Path, archive: &Path) -> Result<()> {
     let parent = folder.parent().unwrap_or(folder);
     // Both formats separate folders with a slash, on every system.
     let name_of = |file: &Path| {
@@ -25,7 +25,7 @@ pub fn pack(folder: &Path, archive: &Path) -> Result<()> {
 }
 
 /// Unpacks an archive into a folder.
-pub fn unpack(archive: &Path, folder: &Path) -> Result<()> {
+pub(super) fn unpack(archive: &Path, folder: &Path) -> Result<()> {
     let unpacked = File::open(archive).and_then(|file| {
         if is_zip(archive) {
             Ok(ZipArchive::new(file)?.extract(folder)?)

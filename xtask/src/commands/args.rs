@@ -17,7 +17,7 @@ use std::path::PathBuf;
 /// CHROME, CHROMEDRIVER and FIREFOX choose those programs.
 #[derive(Debug, Parser)]
 #[command(bin_name = "cargo xtask")]
-pub enum Task {
+pub(super) enum Task {
     /// Builds the page, serves it, and builds it again when a source changes.
     Serve(ServeOptions),
     /// Builds the site as it is published: the page, and the manual.
@@ -87,7 +87,7 @@ pub enum Task {
 }
 
 #[derive(Debug, Args)]
-pub struct TestOptions {
+pub(super) struct TestOptions {
     /// Runs only this step. Can be given several times.
     #[arg(long, value_name = "STEP", value_parser = step_names())]
     pub only: Vec<String>,
@@ -116,7 +116,7 @@ pub struct TestOptions {
 }
 
 #[derive(Debug, Args)]
-pub struct DistOptions {
+pub(super) struct DistOptions {
     /// Packs this site, which `cargo xtask build` has made, instead of building one.
     #[arg(long, value_name = "FOLDER")]
     pub page: Option<PathBuf>,
@@ -132,7 +132,7 @@ pub struct DistOptions {
 }
 
 #[derive(Debug, Args)]
-pub struct ServeOptions {
+pub(super) struct ServeOptions {
     #[command(flatten)]
     pub server: raftbank_host::Options,
     /// Builds without optimisation.
@@ -144,7 +144,7 @@ pub struct ServeOptions {
 }
 
 #[derive(Debug, Args)]
-pub struct MeasureOptions {
+pub(super) struct MeasureOptions {
     /// Hours of virtual time for the memory measurement.
     #[arg(long, default_value_t = 24, value_parser = value_parser!(u32).range(1..=240))]
     pub hours: u32,
@@ -163,7 +163,7 @@ pub struct MeasureOptions {
 }
 
 #[derive(Debug, Args)]
-pub struct BuildTimesOptions {
+pub(super) struct BuildTimesOptions {
     /// The commit to compare with.
     #[arg(long, value_name = "COMMIT", default_value = semver::BASELINE)]
     pub peer: String,
@@ -173,7 +173,7 @@ pub struct BuildTimesOptions {
 }
 
 #[derive(Debug, Args)]
-pub struct PlantedOptions {
+pub(super) struct PlantedOptions {
     /// The number of seeds to try for each bug, starting at 0.
     #[arg(long, default_value_t = 2000, value_parser = value_parser!(u64).range(1..))]
     pub seeds: u64,

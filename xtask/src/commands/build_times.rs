@@ -28,7 +28,7 @@ const EDITS: [(&str, &str, &str); 2] = [
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Part {
+pub(super) enum Part {
     Serve,
     Trunk,
     Install,
@@ -39,7 +39,7 @@ pub enum Part {
 /// The name of a figure, and its wall time and CPU time in seconds.
 type Timing = (&'static str, f64, f64);
 
-pub fn measure(mut build_env: BuildEnv, options: &BuildTimesOptions) -> Result<()> {
+pub(super) fn measure(mut build_env: BuildEnv, options: &BuildTimesOptions) -> Result<()> {
     let parts = if options.only.is_empty() { Part::value_variants() } else { &options.only };
     if parts.contains(&Part::Trunk) {
         provide(&mut build_env, Need::Trunk)?;

@@ -14,7 +14,7 @@ use std::process::Command;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-pub fn dist(mut build_env: BuildEnv, options: &DistOptions) -> Result<()> {
+pub(super) fn dist(mut build_env: BuildEnv, options: &DistOptions) -> Result<()> {
     // Refuse wrong arguments before the long builds.
     if let Some(tag) = options.tag.as_ref().filter(|tag| **tag != format!("v{VERSION}")) {
         return Err(TaskError::WrongTag(tag.clone()));
@@ -64,7 +64,7 @@ fn rustflags(target: &str) -> Vec<String> {
 }
 
 /// The archive for one target.
-pub struct Release {
+pub(super) struct Release {
     target: String,
     /// The folder that the archive holds. cargo-binstall expects this name too.
     name: String,
@@ -73,7 +73,7 @@ pub struct Release {
 
 impl Release {
     /// Names the archive for a target, or else for this machine.
-    pub fn of(build_env: &BuildEnv, target: Option<&str>) -> Result<Self> {
+    pub(super) fn of(build_env: &BuildEnv, target: Option<&str>) -> Result<Self> {
         let target = match target {
             Some(target) => target.to_owned(),
             None => output(build_env.command("rustc").args(["--print", "host-tuple"]))?,
@@ -85,7 +85,7 @@ impl Release {
     }
 
     /// Unpacks the archive into a folder, and returns the path of its program.
-    pub fn unpack(&self, folder: &Path) -> Result<PathBuf> {
+    pub(super) fn unpack(&self, folder: &Path) -> Result<PathBuf> {
         archive::unpack(&self.archive, folder)?;
         Ok(folder.join(&self.name).join(self.program()))
     }

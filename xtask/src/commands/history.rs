@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use tempfile::TempDir;
 
 /// Fails unless the clone has a release's commit. The error says whether git can fetch it.
-pub fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> {
+pub(super) fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> {
     let git = |arguments: &[&str]| output_of(build_env.command("git").args(arguments));
     if git(&["cat-file", "-e", commit]).is_some() {
         Ok(())
@@ -21,7 +21,7 @@ pub fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> 
 }
 
 /// Unpacks a release's sources outside the clone, where cargo does not read both configurations.
-pub fn export(build_env: &BuildEnv, commit: &'static str) -> Result<TempDir> {
+pub(super) fn export(build_env: &BuildEnv, commit: &'static str) -> Result<TempDir> {
     require_commit(build_env, commit)?;
     let sources = temporary_folder()?;
     let packed = sources.path().join("sources.tar.gz");
@@ -31,6 +31,6 @@ pub fn export(build_env: &BuildEnv, commit: &'static str) -> Result<TempDir> {
 }
 
 /// Returns the folder in the user's cache that keeps what was built from a release.
-pub fn cache_of(commit: &str) -> Result<PathBuf> {
+pub(super) fn cache_of(commit: &str) -> Result<PathBuf> {
     Ok(cache_folder()?.join("releases").join(commit))
 }

@@ -10,7 +10,7 @@ use crate::child::run;
 use crate::error::Result;
 use crate::tools::Need;
 
-pub fn incidents(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
+pub(super) fn incidents(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
     if !arguments.iter().any(|argument| ["--recorded", "--help", "-h"].contains(&&**argument)) {
         provide_all(&mut build_env, &[Need::Etcd], false)?;
     }

@@ -15,7 +15,7 @@ use std::path::PathBuf;
 
 /// Builds the page, and measures it beside the last release's. Exceeding a limit is reported but is
 /// not an error, because a busy machine could cause it.
-pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<()> {
+pub(super) fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<()> {
     provide_all(&mut build_env, &[Need::Chromium, Need::Node], options.yes)?;
     let mut command = programs::command(&build_env, "--bin", "measure")?;
     if !options.built {

@@ -28,7 +28,7 @@ use std::error::Error;
 use std::process::ExitCode;
 
 /// Runs the command that the command line names.
-pub fn run() -> Result<ExitCode, Box<dyn Error>> {
+pub(crate) fn run() -> Result<ExitCode, Box<dyn Error>> {
     match Task::try_parse() {
         Ok(task) => run_task(task).map(|()| ExitCode::SUCCESS),
         Err(usage) => {

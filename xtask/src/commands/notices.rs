@@ -10,7 +10,7 @@ use crate::files::{read_text, temporary_folder, write};
 use crate::tools::{Need, WASM, provide};
 
 /// The name of the notices in `www`, in a site and in an archive.
-pub const FILE: &str = "licences.html";
+pub(super) const FILE: &str = "licences.html";
 
 /// The features with which the package `raftbank` depends on all that is shipped.
 const FEATURES: &str = "--features=page,ui";
@@ -24,7 +24,7 @@ const TARGETS: [&str; 5] = [
     "x86_64-pc-windows-msvc",
 ];
 
-pub fn generate(mut build_env: BuildEnv) -> Result<()> {
+pub(super) fn generate(mut build_env: BuildEnv) -> Result<()> {
     provide(&mut build_env, Need::CargoAbout)?;
     // The tool then runs offline, so that only the crates' own files decide the result.
     run(build_env.cargo().args(["fetch", "--locked"]))?;

@@ -11,7 +11,7 @@ use crate::tools::Need;
 
 /// Builds the page, and replaces `docs/images` and the link preview with screenshots of it.
 /// They include the README's animation.
-pub fn take(mut build_env: BuildEnv, may_install: bool) -> Result<()> {
+pub(super) fn take(mut build_env: BuildEnv, may_install: bool) -> Result<()> {
     provide_all(&mut build_env, &[Need::Chromium, Need::Fonts], may_install)?;
     let dist = build_env.work("pictures");
     page::build(&mut build_env, page::LOCAL, Extent::WithTools, &dist)?;

@@ -9,7 +9,11 @@ use crate::system_packages;
 use crate::tools::{self, Need, WASM};
 
 /// Finds or installs all these prerequisites. `is_approved` is the flag `--yes`.
-pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
+pub(super) fn provide_all(
+    build_env: &mut BuildEnv,
+    needs: &[Need],
+    is_approved: bool,
+) -> Result<()> {
     offer(build_env, needs, is_approved)?;
     provide(build_env, needs)
 }
@@ -19,7 +23,7 @@ pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) 
 ///
 /// A refusal or a failed attempt is only printed, because other work may not need these programs.
 /// A variable that names no program is an error.
-pub fn offer(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
+pub(super) fn offer(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
     let consent = Consent::of_user(is_approved);
     let missing = system_packages::find_missing(build_env, needs)?;
     if let Err(reason) = system_packages::offer(&missing, consent) {
@@ -42,7 +46,7 @@ pub fn offer(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<
 }
 
 /// Installs the tools for these needs, or says which programs the user must install. It never asks.
-pub fn provide(build_env: &mut BuildEnv, needs: &[Need]) -> Result<()> {
+pub(super) fn provide(build_env: &mut BuildEnv, needs: &[Need]) -> Result<()> {
     system_packages::require(build_env, needs)?;
     needs.iter().try_for_each(|need| tools::provide(build_env, *need))
 }

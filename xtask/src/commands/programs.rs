@@ -11,14 +11,14 @@ use std::process::Command;
 ///
 /// With the whole workspace and a test, the features are those of `cargo test --workspace`.
 /// `cargo run` would choose others, and compile every library again.
-pub fn command(build_env: &BuildEnv, kind: &str, name: &str) -> Result<Command> {
+pub(super) fn command(build_env: &BuildEnv, kind: &str, name: &str) -> Result<Command> {
     let mut cargo = build_env.cargo();
     cargo.args(["build", "--workspace", "--test", "e2e", kind, name]);
     Ok(build_env.command(executable(&mut cargo, name)?))
 }
 
 /// Runs a `cargo build`, and returns the path of the program with this name.
-pub fn executable(cargo: &mut Command, name: &str) -> Result<PathBuf> {
+pub(super) fn executable(cargo: &mut Command, name: &str) -> Result<PathBuf> {
     let messages = output(cargo.arg("--message-format=json-render-diagnostics"))?;
     let messages = messages.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     messages

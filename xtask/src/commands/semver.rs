@@ -7,10 +7,10 @@ use crate::error::{Result, TaskError};
 use crate::tools::{self, Need};
 
 /// The commit of the last release, 0.7.0.
-pub const BASELINE: &str = "21ce56d3822104dcd1798b031a5d42c3863d0703";
+pub(super) const BASELINE: &str = "21ce56d3822104dcd1798b031a5d42c3863d0703";
 
 /// The library crates of that release. `raftbank-ui` and `raftbank-tools` are the page's own code.
-pub const CRATES: [&str; 17] = [
+pub(super) const CRATES: [&str; 17] = [
     "raftbank-raft",
     "raftbank-text",
     "raftbank-view",
@@ -31,7 +31,7 @@ pub const CRATES: [&str; 17] = [
 ];
 
 /// Checks the crates in `only`, or all of them. One crate's failure does not stop the others.
-pub fn check(build_env: &mut BuildEnv, only: &[String]) -> Result<()> {
+pub(super) fn check(build_env: &mut BuildEnv, only: &[String]) -> Result<()> {
     require_commit(build_env, BASELINE)?;
     tools::provide(build_env, Need::SemverChecks)?;
     let mut failed = Vec::new();

@@ -21,7 +21,7 @@ const FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 /// Changes that follow each other within this time cause one build.
 const DEBOUNCE: Duration = Duration::from_millis(200);
 
-pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
+pub(super) fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
     let listener = options.server.listen()?;
     let profile = profile(options, listener.local_addr()?.ip());
     let dist = build_env.work("serve");

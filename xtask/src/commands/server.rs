@@ -12,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The arguments with which `raftbank` and `cargo xtask` serve the page on any free port.
-pub const SERVE: [&str; 4] = ["serve", "--no-open", "--port", "0"];
+pub(super) const SERVE: [&str; 4] = ["serve", "--no-open", "--port", "0"];
 
 /// The start of an address on this machine.
 const LOOPBACK: &str = "http://127.0.0.1:";
@@ -27,7 +27,7 @@ const SILENCE_LIMIT: Duration = Duration::from_secs(30 * 60);
 const ANSWER_LIMIT: Duration = Duration::from_secs(60);
 
 /// A running server, which is stopped when it is dropped.
-pub struct Server {
+pub(super) struct Server {
     command: String,
     _process: ProcessTree,
     lines: Receiver<String>,
@@ -35,7 +35,7 @@ pub struct Server {
 
 impl Server {
     /// Starts a server, and waits until it serves the page. Returns it with its address.
-    pub fn start(command: &mut Command) -> Result<(Self, String)> {
+    pub(super) fn start(command: &mut Command) -> Result<(Self, String)> {
         let mut process = ProcessTree::start(command.stdout(Stdio::piped()))?;
         let output = process.root.stdout.take().expect("its output is piped");
         let lines = lines_of(output, |line| println!("{line}"));
@@ -55,7 +55,7 @@ impl Server {
     }
 
     /// Waits for the next line that contains this text, and returns it.
-    pub fn wait_for(&self, awaited: &'static str) -> Result<String> {
+    pub(super) fn wait_for(&self, awaited: &'static str) -> Result<String> {
         while let Ok(line) = self.lines.recv_timeout(SILENCE_LIMIT) {
             if line.contains(awaited) {
                 return Ok(line);
@@ -69,7 +69,7 @@ impl Server {
 }
 
 /// Returns the command `trunk serve`, on a port that is free.
-pub fn trunk_serve(build_env: &BuildEnv) -> Result<Command> {
+pub(super) fn trunk_serve(build_env: &BuildEnv) -> Result<Command> {
     let mut trunk = build_env.command("trunk");
     // Given port 0, Trunk does not print the port that it has got.
     let socket = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());

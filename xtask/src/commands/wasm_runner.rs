@@ -13,7 +13,7 @@ use std::env;
 /// The variable that names the file with the browser's WebDriver capabilities.
 const CAPABILITIES: &str = "WASM_BINDGEN_TEST_WEBDRIVER_JSON";
 
-pub fn run_in_browser(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
+pub(super) fn run_in_browser(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
     provide_all(&mut build_env, &[Need::AnyBrowser, Need::TestRunner], false)?;
     let mut runner = build_env.command("wasm-bindgen-test-runner");
     let browser = Browser::preferred()?;

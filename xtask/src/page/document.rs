@@ -12,20 +12,20 @@ const DIRECTIVE: &str = "<link data-trunk ";
 const STYLES: &str = "<style data-all></style>";
 
 /// A file whose name contains a digest of its content, so that it can be cached forever.
-pub struct File {
+pub(super) struct File {
     pub name: String,
     pub content: Vec<u8>,
 }
 
 impl File {
-    pub fn named_by_digest(stem: &str, ending: &str, content: Vec<u8>) -> Self {
+    pub(super) fn named_by_digest(stem: &str, ending: &str, content: Vec<u8>) -> Self {
         let digest = &digest(&content)[..16];
         Self { name: format!("{stem}-{digest}{ending}"), content }
     }
 }
 
 /// The compiled page: its WebAssembly module and the JavaScript glue.
-pub struct Code {
+pub(super) struct Code {
     pub script: File,
     pub wasm: File,
 }
@@ -56,13 +56,17 @@ impl Code {
 
 /// The assembled page, and the files to copy next to it unchanged.
 #[derive(Debug)]
-pub struct Page {
+pub(super) struct Page {
     pub html: String,
     pub copies: Vec<String>,
 }
 
 /// Executes the Trunk directives in `index.html`. `read` returns the text of a file in the clone.
-pub fn assemble(source: &str, code: &Code, read: impl Fn(&str) -> Result<String>) -> Result<Page> {
+pub(super) fn assemble(
+    source: &str,
+    code: &Code,
+    read: impl Fn(&str) -> Result<String>,
+) -> Result<Page> {
     let mut html = String::new();
     let mut styles = String::new();
     let mut copies = Vec::new();
@@ -99,7 +103,7 @@ pub fn assemble(source: &str, code: &Code, read: impl Fn(&str) -> Result<String>
 
 /// Drops the lines of a script or a stylesheet that hold only a comment, 5 KB of each first visit.
 /// No string in `www` spans lines, so such a line cannot be part of one.
-pub fn without_comments(source: &str) -> String {
+pub(super) fn without_comments(source: &str) -> String {
     let is_comment = |line: &str| {
         let after_block = line.strip_prefix("/*").and_then(|rest| rest.split_once("*/"));
         line.starts_with("//") || after_block.is_some_and(|(_, after)| after.is_empty())

@@ -19,11 +19,11 @@ const TYPE_TAG: &str = "<meta property=\"og:type\"";
 
 /// The address of the folder in which the page is published. It ends with a slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SiteUrl(String);
+pub(crate) struct SiteUrl(String);
 
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("write the address of the site's folder, such as https://example.org/raftbank/")]
-pub struct InvalidSiteUrl;
+pub(crate) struct InvalidSiteUrl;
 
 impl FromStr for SiteUrl {
     type Err = InvalidSiteUrl;
@@ -42,7 +42,7 @@ impl FromStr for SiteUrl {
 
 impl SiteUrl {
     /// Writes the address into the page that was built in `dist`.
-    pub fn write_into(&self, dist: &Path) -> Result<()> {
+    pub(crate) fn write_into(&self, dist: &Path) -> Result<()> {
         let index = dist.join("index.html");
         write(&index, self.insert(&read_text(&index)?)?.as_bytes())
     }

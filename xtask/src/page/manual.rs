@@ -43,7 +43,7 @@ playground.runnable = false
 "#;
 
 /// Writes the manual into a site.
-pub fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
+pub(super) fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
     let book = build_env.work(FOLDER);
     empty(&book)?;
     let (summary, files) = contents(|name| read_text(&build_env.root.join(name)))?;
@@ -64,7 +64,7 @@ pub fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
 }
 
 /// Adds the tag by which Help knows that the site has a manual.
-pub fn link_from(index: &str) -> String {
+pub(super) fn link_from(index: &str) -> String {
     let link = format!("<link rel=\"help\" href=\"{FOLDER}/index.html\"></head>");
     index.replacen("</head>", &link, 1)
 }

@@ -5,12 +5,12 @@
 //! write a Content-Security-Policy. The tests open both builds.
 
 mod document;
-pub mod lessons;
-pub mod link_preview;
+pub(crate) mod lessons;
+pub(crate) mod link_preview;
 mod manual;
-pub mod module;
+pub(crate) mod module;
 mod policy;
-pub mod side_tools;
+pub(crate) mod side_tools;
 
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError, cannot};
@@ -26,14 +26,14 @@ use std::{process, thread};
 const WORKERS: [&str; 2] = ["search-worker", "log-worker"];
 
 /// The profile of the published page.
-pub const PUBLISHED: &str = "page";
+pub(crate) const PUBLISHED: &str = "page";
 
 /// The profile of a page that only this machine loads, so that its size does not matter.
-pub const LOCAL: &str = "local";
+pub(crate) const LOCAL: &str = "local";
 
 /// The parts that a build includes.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Extent {
+pub(crate) enum Extent {
     /// Only the bank. [`side_tools`] adds its module once the page is open.
     BankOnly,
     WithTools,
@@ -51,7 +51,12 @@ impl Extent {
 }
 
 /// Builds the page into `dist`, whose content it replaces, and installs the tools that are missing.
-pub fn build(build_env: &mut BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
+pub(crate) fn build(
+    build_env: &mut BuildEnv,
+    profile: &str,
+    extent: Extent,
+    dist: &Path,
+) -> Result<()> {
     let is_in_use = dist.read_dir().is_ok_and(|mut files| files.next().is_some());
     if dist.is_file() || is_in_use && !is_page(dist) {
         return Err(TaskError::FolderInUse(dist.to_owned()));
@@ -76,7 +81,7 @@ pub fn build(build_env: &mut BuildEnv, profile: &str, extent: Extent, dist: &Pat
 }
 
 /// Whether a folder holds a built page.
-pub fn is_page(folder: &Path) -> bool {
+pub(crate) fn is_page(folder: &Path) -> bool {
     ["index.html", "worker.js"].iter().all(|file| folder.join(file).is_file())
 }
 

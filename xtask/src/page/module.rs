@@ -11,24 +11,24 @@ use std::process::Command;
 
 /// A package whose binary of the same name is built for the browser.
 #[derive(Clone, Copy)]
-pub struct Module {
+pub(crate) struct Module {
     pub program: &'static str,
 }
 
-pub const PAGE: Module = Module { program: "raftbank-page" };
-pub const SIDE_TOOLS: Module = Module { program: "raftbank-tools" };
+pub(crate) const PAGE: Module = Module { program: "raftbank-page" };
+pub(crate) const SIDE_TOOLS: Module = Module { program: "raftbank-tools" };
 
 /// The folder that keeps the glue of each module that has been bound.
-pub const GLUE: &str = "glue";
+pub(crate) const GLUE: &str = "glue";
 
 /// A module after wasm-bindgen.
-pub struct Bound {
+pub(crate) struct Bound {
     pub script: Vec<u8>,
     pub wasm: Vec<u8>,
 }
 
 /// Compiles modules, and installs what that and [`Module::bind`] need.
-pub fn compile(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Result<()> {
+pub(crate) fn compile(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Result<()> {
     provide_target(build_env, WASM)?;
     provide_bindgen_during(build_env, || {
         run_with_progress(&mut compilation(build_env.cargo(), profile, modules), "the page")
@@ -36,7 +36,7 @@ pub fn compile(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Resul
 }
 
 /// Starts compiling modules on the cores that other work leaves idle.
-pub fn start(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Result<Background> {
+pub(crate) fn start(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Result<Background> {
     Background::start(&mut compilation(build_env.low_priority_cargo(), profile, modules))
 }
 
@@ -57,7 +57,7 @@ fn compilation(mut command: Command, profile: &str, modules: &[Module]) -> Comma
 
 impl Module {
     /// Runs wasm-bindgen on the compiled module, unless that is unchanged since the last time.
-    pub fn bind(self, build_env: &BuildEnv, profile: &str) -> Result<Bound> {
+    pub(crate) fn bind(self, build_env: &BuildEnv, profile: &str) -> Result<Bound> {
         let program = self.program;
         let folder = if profile == "dev" { "debug" } else { profile };
         let compiled = build_env.target.join(WASM).join(folder).join(format!("{program}.wasm"));

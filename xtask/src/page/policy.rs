@@ -11,7 +11,7 @@ const SOURCES: &str = "default-src 'none'; base-uri 'none'; form-action 'none'; 
     connect-src 'self'; img-src 'self' blob: data:; manifest-src 'self'; worker-src 'self'";
 
 /// Inserts the policy before the first element that it applies to.
-pub fn with_policy(html: &str) -> String {
+pub(super) fn with_policy(html: &str) -> String {
     let scripts = hashes_of(html, "script");
     let styles = hashes_of(html, "style");
     let policy = format!(
@@ -32,7 +32,7 @@ fn hashes_of(html: &str, element: &str) -> String {
 }
 
 /// A digest in the form that browsers compare: `sha256-…`.
-pub fn integrity(content: &[u8]) -> String {
+pub(super) fn integrity(content: &[u8]) -> String {
     format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(content)))
 }
 

@@ -15,22 +15,22 @@ use std::time::Duration;
 use std::{env, fs, thread};
 
 /// The file names in `www/js/tools.js`. The published names also have digests.
-pub const SCRIPT: &str = "raftbank-tools.js";
-pub const WASM: &str = "raftbank-tools_bg.wasm";
+pub(crate) const SCRIPT: &str = "raftbank-tools.js";
+pub(crate) const WASM: &str = "raftbank-tools_bg.wasm";
 
 /// The file that tells the page why the module is missing: [`BUILDING`], or a sentence.
-pub const STATUS: &str = "raftbank-tools.status";
-pub const BUILDING: &str = "building";
+pub(crate) const STATUS: &str = "raftbank-tools.status";
+pub(crate) const BUILDING: &str = "building";
 
 /// The line that a server prints when it has the module.
-pub const BUILT: &str = "Change Raft, grading, the Log lab and the log viewer are built.";
+pub(crate) const BUILT: &str = "Change Raft, grading, the Log lab and the log viewer are built.";
 
 /// A text in the script with which `trunk serve` reloads its page. `trunk build` adds no such script.
 const TRUNK_RELOAD: &str = ".well-known/trunk/ws";
 
 /// Trunk's hook. For `trunk build` it builds the module into the staging folder. `trunk serve` serves
 /// nothing until its hooks end, so there it leaves the work to [`after_trunk`] in another process.
-pub fn for_trunk(build_env: &BuildEnv) -> Result<()> {
+pub(crate) fn for_trunk(build_env: &BuildEnv) -> Result<()> {
     let staging = trunk_folder("TRUNK_STAGING_DIR")?;
     if !read_text(&staging.join("index.html"))?.contains(TRUNK_RELOAD) {
         compile(build_env, trunk_profile(), &[SIDE_TOOLS])?;
@@ -44,7 +44,7 @@ pub fn for_trunk(build_env: &BuildEnv) -> Result<()> {
 }
 
 /// Adds the module to the page that `trunk serve` is serving.
-pub fn after_trunk(build_env: &BuildEnv) -> Result<()> {
+pub(crate) fn after_trunk(build_env: &BuildEnv) -> Result<()> {
     // Trunk removes the staging folder once its files are in place. If its build fails, it does not.
     let staging = trunk_folder("TRUNK_STAGING_DIR")?;
     for _ in (0..600).take_while(|_| staging.exists()) {
@@ -71,7 +71,7 @@ fn trunk_profile() -> &'static str {
 }
 
 /// Adds the compiled module to the page in `dist`, or else the reason why there is none.
-pub fn finish(
+pub(crate) fn finish(
     compiled: Result<()>,
     build_env: &BuildEnv,
     profile: &str,

@@ -32,7 +32,7 @@ pub(super) struct KnownMembers<'a>(BTreeMap<Hash, (&'a Membership, Basis)>);
 impl<'a> KnownMembers<'a> {
     /// Checks the membership that a verified excerpt starts with. Only excerpts that start no later
     /// can prove it, so call [`Self::learn`] on those first.
-    pub fn check(&self, excerpt: &Excerpt) -> Result<Basis, MembersError> {
+    pub(super) fn check(&self, excerpt: &Excerpt) -> Result<Basis, MembersError> {
         let first = &excerpt.blocks[0];
         let claimed = excerpt.first_members();
         let bank = &excerpt.bank;
@@ -58,7 +58,7 @@ impl<'a> KnownMembers<'a> {
     }
 
     /// Records the membership after each block of a verified excerpt.
-    pub fn learn(&mut self, excerpt: &'a Excerpt, basis: Basis) {
+    pub(super) fn learn(&mut self, excerpt: &'a Excerpt, basis: Basis) {
         let mut members = excerpt.first_members();
         for block in &excerpt.blocks {
             members = block.body().membership.as_ref().unwrap_or(members);

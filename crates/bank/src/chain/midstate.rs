@@ -20,7 +20,7 @@ pub(super) struct Midstate {
 
 impl Midstate {
     /// Precomputes a header, ignoring its nonce.
-    pub fn new(header: &Header) -> Self {
+    pub(super) fn new(header: &Header) -> Self {
         let bytes = Header { nonce: 0, ..*header }.encode();
         let (first, rest) = bytes.as_chunks();
         let mut state = INITIAL;
@@ -34,7 +34,7 @@ impl Midstate {
 
     /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
     /// The hashes come from `sha2`, which uses the processor's SHA instructions if there are any.
-    pub fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
+    pub(super) fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
         const NONCE_OFFSET: usize = Header::LEN - 64 - size_of::<u64>();
         // Work in batches: loading a block right after storing part of it stalls the processor.
         const BATCH: usize = 8;

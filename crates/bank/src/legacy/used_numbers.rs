@@ -8,13 +8,13 @@ use serde::Deserialize;
 
 /// The highest request number of each client on a set of disks.
 #[derive(Clone, Debug, Default)]
-pub struct UnverifiedNumbers {
+pub(crate) struct UnverifiedNumbers {
     pub highest: Map<ClientId, u64>,
 }
 
 impl UnverifiedNumbers {
     /// Reads every block and snapshot on these disks, committed or not.
-    pub fn on<'a>(disks: impl IntoIterator<Item = &'a Image>) -> Self {
+    pub(crate) fn on<'a>(disks: impl IntoIterator<Item = &'a Image>) -> Self {
         let mut used = Self::default();
         for (key, text) in disks.into_iter().flatten() {
             // A value that cannot be parsed names no number.

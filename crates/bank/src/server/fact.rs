@@ -126,7 +126,7 @@ pub(super) struct ReportedState {
 }
 
 impl ReportedState {
-    pub fn of(raft: &Raft<Block>) -> Self {
+    pub(super) fn of(raft: &Raft<Block>) -> Self {
         Self {
             term: raft.term(),
             vote: raft.vote(),

@@ -14,7 +14,7 @@ const CACHE_SIZE: usize = 32;
 
 /// The committed ledger, and the ledgers after the blocks above it.
 #[derive(Clone, Debug)]
-pub struct Ledgers {
+pub(super) struct Ledgers {
     /// Whether all blocks were verified, which they are unless a user has switched off a rule. If
     /// not, a block's recorded outcomes may be wrong, and the ledger follows its own execution
     /// instead.
@@ -27,17 +27,17 @@ pub struct Ledgers {
 impl Ledgers {
     /// Starts from the ledger after the block at `applied`. `verified` states that all future
     /// blocks will have been verified.
-    pub fn new(applied: Index, committed: Ledger, verified: bool) -> Self {
+    pub(super) fn new(applied: Index, committed: Ledger, verified: bool) -> Self {
         Self { verified, applied, committed, above: Map::new() }
     }
 
     /// Returns the ledger after all applied blocks.
-    pub fn committed(&self) -> &Ledger {
+    pub(super) fn committed(&self) -> &Ledger {
         &self.committed
     }
 
     /// Returns the index of the last applied block.
-    pub fn applied(&self) -> Index {
+    pub(super) fn applied(&self) -> Index {
         self.applied
     }
 
@@ -45,7 +45,7 @@ impl Ledgers {
     ///
     /// # Panics
     /// If `height` is below the applied index or beyond the log.
-    pub fn at<'a>(&self, height: Index, block_at: impl Fn(Index) -> &'a Block) -> Ledger {
+    pub(super) fn at<'a>(&self, height: Index, block_at: impl Fn(Index) -> &'a Block) -> Ledger {
         assert!(height >= self.applied, "ledgers below the applied height are gone");
         let (mut at, mut ledger) = match self.above.range(..=height).next_back() {
             Some((at, (hash, ledger))) => {
@@ -66,7 +66,7 @@ impl Ledgers {
     }
 
     /// Caches the ledger after a newly appended block.
-    pub fn push(&mut self, height: Index, hash: Hash, ledger: Ledger) {
+    pub(super) fn push(&mut self, height: Index, hash: Hash, ledger: Ledger) {
         assert!(height > self.applied, "an appended block lies above the applied ones");
         self.above.insert(height, (hash, ledger));
         while self.above.len() > CACHE_SIZE {
@@ -75,19 +75,19 @@ impl Ledgers {
     }
 
     /// Drops the ledgers from `height` on, because their blocks were truncated.
-    pub fn truncate(&mut self, height: Index) {
+    pub(super) fn truncate(&mut self, height: Index) {
         assert!(height > self.applied, "an applied block is never truncated");
         self.above.split_off(&height);
     }
 
     /// Resets to the ledger of a snapshot, which must be above the applied index.
-    pub fn restore(&mut self, applied: Index, committed: Ledger) {
+    pub(super) fn restore(&mut self, applied: Index, committed: Ledger) {
         assert!(applied > self.applied, "the applied index never decreases");
         *self = Self::new(applied, committed, self.verified);
     }
 
     /// Advances the committed ledger by one block.
-    pub fn apply(&mut self, block: &Block) {
+    pub(super) fn apply(&mut self, block: &Block) {
         assert_eq!(block.height(), self.applied.next(), "blocks are applied in order");
         match self.above.remove(&block.height()) {
             Some((hash, ledger)) => {

@@ -37,21 +37,21 @@ pub(super) enum Loss {
 }
 
 impl LogEnd {
-    pub fn of(block: &Block) -> Self {
+    pub(super) fn of(block: &Block) -> Self {
         Self { term: block.term(), height: block.height(), hash: Some(block.hash()) }
     }
 
     /// Returns an end of which only an upper bound is known.
-    pub fn bound(Position { term, index }: Position) -> Self {
+    pub(super) fn bound(Position { term, index }: Position) -> Self {
         Self { term, height: index, hash: None }
     }
 
-    pub fn position(self) -> Position {
+    pub(super) fn position(self) -> Position {
         Position { term: self.term, index: self.height }
     }
 
     /// Compares this recorded end with the log that consists of `blocks` after `base`.
-    pub fn loss(self, base: &Block, blocks: &[Block], setup: &Setup) -> Option<Loss> {
+    pub(super) fn loss(self, base: &Block, blocks: &[Block], setup: &Setup) -> Option<Loss> {
         let mut chain = std::iter::once(base).chain(blocks);
         let last = Self::of(blocks.last().unwrap_or(base));
         // If the log has a block with the recorded index and term, its hash decides.

@@ -28,7 +28,7 @@ pub enum Packet {
 
 /// Maximum number of times that a request is relayed. Without it, two servers that each take the
 /// other for the leader would forward it forever. The client retries a dropped request.
-pub const MAX_HOPS: u8 = 3;
+pub(super) const MAX_HOPS: u8 = 3;
 
 /// A packet's type without its content, for the log and the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -48,7 +48,7 @@ pub(super) struct Recovered {
 
 impl Recovered {
     /// Reads and verifies the whole disk.
-    pub fn read(setup: &Setup, disk: &dyn Disk) -> Result<Self, Unreadable> {
+    pub(super) fn read(setup: &Setup, disk: &dyn Disk) -> Result<Self, Unreadable> {
         let mut image = Image::new();
         for key in disk.keys().map_err(|error| unreadable("", error))? {
             let value = disk.read(&key).map_err(|error| unreadable(&key, error))?;
@@ -62,7 +62,11 @@ impl Recovered {
 
     /// Reads and verifies a disk that has no repair order. `was_cut` is true if a repair removed
     /// blocks from it.
-    pub fn read_image(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Self, Unreadable> {
+    pub(super) fn read_image(
+        setup: &Setup,
+        disk: &Image,
+        was_cut: bool,
+    ) -> Result<Self, Unreadable> {
         let Contents { state, mut checkpoint, replacement, mut block_texts } =
             Contents::parse(setup, disk)?;
 
@@ -146,7 +150,7 @@ impl Recovered {
     /// Returns whether the server knows exactly where its lost log ended, and so can still refuse
     /// every candidate that the whole log would have refused (paper §5.4.1). In runs of revisions
     /// before `VoteByRecordedEnd`, it does not vote at all.
-    pub fn may_vote_by_end(&self, setup: &Setup) -> bool {
+    pub(super) fn may_vote_by_end(&self, setup: &Setup) -> bool {
         self.loss == Some(Loss::Shortened)
             && self.end.is_some_and(|end| end.hash.is_some())
             && setup.rules.has(Change::VoteByRecordedEnd)
@@ -155,7 +159,7 @@ impl Recovered {
     /// Returns the position that the log must reach before the server may vote normally again. For
     /// a replaced chain, that lies beyond its last block. No honest leader can extend such a chain,
     /// so the server waits until the chain is removed.
-    pub fn lost_end(&self, setup: &Setup) -> Option<Position> {
+    pub(super) fn lost_end(&self, setup: &Setup) -> Option<Position> {
         let recorded = self.end?.position();
         let last = self.blocks.last().unwrap_or(self.base(setup));
         Some(match self.loss? {
@@ -167,7 +171,7 @@ impl Recovered {
     }
 
     /// Takes the writes that the server must make before any others.
-    pub fn take_unfinished(&mut self, setup: &Setup) -> Vec<Write> {
+    pub(super) fn take_unfinished(&mut self, setup: &Setup) -> Vec<Write> {
         let first = self.is_state_new.then_some((self.hard_state, self.end));
         let state = StateWrites { first, ..StateWrites::default() };
         let changes = storage::Changes { state, ..storage::Changes::default() };
@@ -178,12 +182,12 @@ impl Recovered {
     }
 
     /// Returns the block that the log follows: the snapshot's, or genesis.
-    pub fn base<'a>(&'a self, setup: &'a Setup) -> &'a Block {
+    pub(super) fn base<'a>(&'a self, setup: &'a Setup) -> &'a Block {
         self.checkpoint.as_ref().map_or(&setup.genesis, |checkpoint| &checkpoint.block)
     }
 
     /// Returns the base and the blocks of the log, each with the membership after it.
-    pub fn chain<'a>(&'a self, setup: &'a Setup) -> Vec<(&'a Block, &'a Membership)> {
+    pub(super) fn chain<'a>(&'a self, setup: &'a Setup) -> Vec<(&'a Block, &'a Membership)> {
         let mut members =
             self.checkpoint.as_ref().map_or(&setup.membership, |base| &base.membership);
         let mut chain = vec![(self.base(setup), members)];

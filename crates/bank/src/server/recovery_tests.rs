@@ -11,9 +11,9 @@ use crate::server::Work;
 use crate::server::storage::{Committed, State};
 use crate::server::testing::{TestServer, id, opening};
 
-pub const DIFFICULTY: u8 = 4;
+pub(crate) const DIFFICULTY: u8 = 4;
 
-pub fn setup() -> Setup {
+pub(crate) fn setup() -> Setup {
     let work = Work { difficulty: DIFFICULTY, attempts_per_second: 1000, block_capacity: 3 };
     Setup { work, ..Setup::new(3, opening(100)) }
 }

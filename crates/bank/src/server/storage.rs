@@ -60,7 +60,7 @@ pub(super) struct Committed {
 
 impl Committed {
     /// Returns a reference to `block`, or `None` for genesis, which is always committed.
-    pub fn of(block: &Block) -> Option<Self> {
+    pub(super) fn of(block: &Block) -> Option<Self> {
         let (height, hash) = (block.height(), block.hash());
         (height > Index::ZERO).then_some(Self { height, hash })
     }

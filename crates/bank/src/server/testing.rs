@@ -44,11 +44,11 @@ pub(super) struct TestServer {
 }
 
 impl TestServer {
-    pub fn new(servers: u8, rules: Rules) -> Self {
+    pub(super) fn new(servers: u8, rules: Rules) -> Self {
         Self::with_setup(setup(servers, rules))
     }
 
-    pub fn with_setup(setup: Arc<Setup>) -> Self {
+    pub(super) fn with_setup(setup: Arc<Setup>) -> Self {
         let disk = MemoryDisk::new();
         let rng = stream(7, "test");
         let server = Server::recover(setup, id(1), &disk, rng, Time::ZERO).expect("an empty disk");
@@ -73,7 +73,7 @@ impl TestServer {
         }
     }
 
-    pub fn run(&mut self, span: Span) {
+    pub(super) fn run(&mut self, span: Span) {
         let end = self.now + span;
         self.process_output();
         while let Some(at) = self.server.next_wake().filter(|at| *at <= end) {
@@ -85,17 +85,22 @@ impl TestServer {
     }
 
     /// Delivers an unsigned Raft message from another server.
-    pub fn receive(&mut self, from: u8, message: Message<Block>) {
+    pub(super) fn receive(&mut self, from: u8, message: Message<Block>) {
         self.receive_signed(from, message, MessageProof::None);
     }
 
-    pub fn receive_signed(&mut self, from: u8, message: Message<Block>, proof: MessageProof) {
+    pub(super) fn receive_signed(
+        &mut self,
+        from: u8,
+        message: Message<Block>,
+        proof: MessageProof,
+    ) {
         let packet = Packet::Raft(message, proof);
         self.server.receive(Endpoint::Server(id(from)), &packet, self.now);
         self.process_output();
     }
 
-    pub fn request_transfer(&mut self, seq: u64, amount: u64) {
+    pub(super) fn request_transfer(&mut self, seq: u64, amount: u64) {
         let client = ClientId::new(1).expect("Alice");
         let operation = Operation::Transfer { to: AccountId::new(2).expect("Bob"), amount };
         let id = RequestId { client, seq };
@@ -105,7 +110,7 @@ impl TestServer {
         self.run(Span::ms(100));
     }
 
-    pub fn request_balance(&mut self) -> RequestId {
+    pub(super) fn request_balance(&mut self) -> RequestId {
         let client = ClientId::new(1).expect("Alice");
         let id = RequestId { client, seq: 1 };
         let operation = Operation::Balance;
@@ -115,7 +120,7 @@ impl TestServer {
         id
     }
 
-    pub fn verdicts(&self) -> Vec<Verdict> {
+    pub(super) fn verdicts(&self) -> Vec<Verdict> {
         let replies = self.facts.iter().filter_map(|fact| match fact {
             Fact::Replied(reply) => Some(reply.verdict),
             _ => None,
@@ -124,12 +129,12 @@ impl TestServer {
     }
 
     /// Delivers the first block from S2, the leader of term 1.
-    pub fn receive_block(&mut self, block: &Block) {
+    pub(super) fn receive_block(&mut self, block: &Block) {
         self.receive_blocks(vec![block.clone()]);
     }
 
     /// Delivers a log from the same leader. Only its first block is committed.
-    pub fn receive_blocks(&mut self, entries: Vec<Block>) {
+    pub(super) fn receive_blocks(&mut self, entries: Vec<Block>) {
         self.receive(
             2,
             Message::AppendEntries(AppendEntries {

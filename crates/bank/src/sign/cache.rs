@@ -15,14 +15,14 @@ thread_local! {
 
 /// Everything that a signature depends on.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Subject {
+pub(super) struct Subject {
     pub key: PublicKey,
     pub genesis: Hash,
     pub text: Text,
 }
 
 /// Returns the cached signature, or calls `make` and caches the result.
-pub fn signature(subject: &Subject, make: impl FnOnce() -> Signature) -> Signature {
+pub(super) fn signature(subject: &Subject, make: impl FnOnce() -> Signature) -> Signature {
     lookup(subject).unwrap_or_else(|| {
         let signature = make();
         insert(subject, signature);
@@ -31,7 +31,11 @@ pub fn signature(subject: &Subject, make: impl FnOnce() -> Signature) -> Signatu
 }
 
 /// Returns whether a signature is valid, calling `check` only on a cache miss.
-pub fn is_valid(subject: &Subject, signature: &Signature, check: impl FnOnce() -> bool) -> bool {
+pub(super) fn is_valid(
+    subject: &Subject,
+    signature: &Signature,
+    check: impl FnOnce() -> bool,
+) -> bool {
     if lookup(subject).as_ref() == Some(signature) {
         return true;
     }

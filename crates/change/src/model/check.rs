@@ -35,7 +35,7 @@ pub enum Property {
 
 /// The evidence that a property doesn't hold. Indexes are counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Violation {
+pub(crate) enum Violation {
     TwoLeaders { term: i32, first: u8, second: u8 },
     LeaderDeletes { leader: u8, index: usize },
     LogsDiffer { servers: [u8; 2], agree_at: usize, differ_at: usize },
@@ -50,7 +50,7 @@ pub enum Violation {
 
 /// The point at which a healed cluster is stuck.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stall {
+pub(crate) enum Stall {
     NoLeader,
     NotAnswered,
     NotApplied { server: u8 },
@@ -58,7 +58,7 @@ pub enum Stall {
 
 /// The evidence that money is wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Loss {
+pub(crate) enum Loss {
     /// No log holds an answered payment.
     Erased(Payment),
     /// A bank has passed the index of an answered payment without applying it.
@@ -73,7 +73,7 @@ pub enum Loss {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Committed {
+pub(crate) struct Committed {
     pub command: ValueId,
     pub by: u8,
     /// The term of that server at the time.
@@ -81,14 +81,14 @@ pub struct Committed {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Applied {
+pub(crate) struct Applied {
     pub index: i32,
     pub command: ValueId,
     pub by: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub(crate) struct Answer {
     pub payment: Payment,
     pub by: u8,
     pub term: i32,
@@ -98,7 +98,7 @@ pub struct Answer {
 
 /// What has happened in a run, as far as the checks need it.
 #[derive(Clone, Default)]
-pub struct History {
+pub(crate) struct History {
     /// Each term with its first leader.
     pub leaders: Vec<(i32, u8)>,
     /// The entry that was first committed at each index.
@@ -113,12 +113,12 @@ pub struct History {
 }
 
 impl History {
-    pub fn violate(&mut self, violation: Violation) {
+    pub(crate) fn violate(&mut self, violation: Violation) {
         self.violation.get_or_insert(violation);
     }
 
     /// Checks the cluster after the variables of the server `changed` were replaced.
-    pub fn check_change(
+    pub(crate) fn check_change(
         &mut self,
         servers: &[Server],
         changed: u8,
@@ -154,7 +154,7 @@ impl History {
         }
     }
 
-    pub fn record_leader(&mut self, term: i32, leader: u8) {
+    pub(crate) fn record_leader(&mut self, term: i32, leader: u8) {
         match self.leaders.iter().find(|(led, _)| *led == term) {
             Some(&(_, first)) if first != leader => {
                 self.violate(Violation::TwoLeaders { term, first, second: leader })
@@ -219,7 +219,7 @@ impl History {
     }
 
     /// Applies an entry to a server's bank.
-    pub fn apply(&mut self, server: &mut Server, applied: Applied) {
+    pub(crate) fn apply(&mut self, server: &mut Server, applied: Applied) {
         // State Machine Safety: every server must apply the same command at an index.
         match self.applied.iter().find(|earlier| earlier.index == applied.index) {
             Some(&earlier) if earlier.command != applied.command => {
@@ -245,7 +245,7 @@ impl History {
     }
 
     /// Records that a server has told a client "paid".
-    pub fn answer(&mut self, servers: &[Server], by: u8, payment: Payment, values: &Values) {
+    pub(crate) fn answer(&mut self, servers: &[Server], by: u8, payment: Payment, values: &Values) {
         if !self.is_answered(payment) {
             let server = &servers[usize::from(by)];
             let log = server.log(values);
@@ -255,12 +255,12 @@ impl History {
         }
     }
 
-    pub fn is_answered(&self, payment: Payment) -> bool {
+    pub(crate) fn is_answered(&self, payment: Payment) -> bool {
         self.answers.iter().any(|answer| answer.payment == payment)
     }
 
     /// Looks for an answered payment that is lost. Without a violation there can be none.
-    pub fn check_money(&mut self, servers: &[Server], values: &Values) {
+    pub(crate) fn check_money(&mut self, servers: &[Server], values: &Values) {
         if self.violation.is_none() || self.loss.is_some() {
             return;
         }
@@ -283,7 +283,7 @@ impl History {
 }
 
 /// Returns the number of entries with which both logs begin.
-pub fn common_prefix(left: &[LogEntry], right: &[LogEntry]) -> usize {
+pub(crate) fn common_prefix(left: &[LogEntry], right: &[LogEntry]) -> usize {
     let pairs = left.iter().zip(right);
     pairs
         .take_while(|(left, right)| (left.term, left.command) == (right.term, right.command))

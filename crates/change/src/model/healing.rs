@@ -9,13 +9,13 @@ use super::step::{Delivery, Servers, Step};
 use crate::script::{Mistake, Payment, Script};
 
 /// The rounds of heartbeats and timeouts after which a cluster counts as stuck.
-pub const HEALING_ROUNDS: u8 = 40;
+pub(crate) const HEALING_ROUNDS: u8 = 40;
 
 /// The limit for the messages that a round delivers besides those of its steps.
 const MAX_EXTRA_MESSAGES: usize = 32;
 
 /// A healing that has not got a new payment done.
-pub struct Stuck {
+pub(crate) struct Stuck {
     pub stall: Stall,
     /// The length of the run after each round.
     pub round_ends: Vec<usize>,
@@ -25,7 +25,7 @@ impl World {
     /// Takes fair steps until a new payment is done or a property is violated. Otherwise it returns
     /// where the cluster is stuck. The servers in `down` take no part, and an AppendEntries carries
     /// at most `room` entries.
-    pub fn heal(
+    pub(crate) fn heal(
         &mut self,
         script: &mut Script,
         down: Servers,
@@ -119,7 +119,7 @@ impl World {
     }
 
     /// Returns the term and the name of the running leader with the highest term.
-    pub fn newest_leader(&self, script: &Script, running: Servers) -> Option<(i32, u8)> {
+    pub(crate) fn newest_leader(&self, script: &Script, running: Servers) -> Option<(i32, u8)> {
         let leaders = running.iter().filter(|server| self.server(*server).is_leader());
         leaders.map(|leader| (self.server(leader).term(&script.values()), leader)).max()
     }

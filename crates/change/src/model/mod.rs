@@ -15,10 +15,11 @@ mod healing;
 mod server;
 mod step;
 
-pub use check::{History, Loss, Property, Stall, Violation, common_prefix};
-pub use healing::HEALING_ROUNDS;
-pub use server::Server;
-pub use step::{Delivery, Label, Servers, Step, UNLIMITED_ROOM};
+pub use check::Property;
+pub(crate) use check::{History, Loss, Stall, Violation, common_prefix};
+pub(crate) use healing::HEALING_ROUNDS;
+pub(crate) use server::Server;
+pub(crate) use step::{Delivery, Label, Servers, Step, UNLIMITED_ROOM};
 
 use crate::script::{
     Call, Effect, Handler, LOG, MAX_PAYMENTS, Mistake, Payment, Rpc, Script, ValueId, Values,
@@ -36,7 +37,7 @@ const MESSAGE_WORK: u64 = 4;
 
 /// A message that has been sent.
 #[derive(Clone, Copy)]
-pub struct Sent {
+pub(crate) struct Sent {
     pub label: Label,
     /// The arguments of the request, also in its reply.
     pub arguments: ValueId,
@@ -48,7 +49,7 @@ pub struct Sent {
 
 impl Sent {
     /// Returns whether a reply grants its request, if it says so in Figure 2's field.
-    pub fn is_granted(&self, values: &Values) -> Option<bool> {
+    pub(crate) fn is_granted(&self, values: &Values) -> Option<bool> {
         let field = match self.label.rpc {
             Rpc::RequestVote => "voteGranted",
             Rpc::AppendEntries => "success",
@@ -58,7 +59,7 @@ impl Sent {
 }
 
 #[derive(Clone)]
-pub struct World {
+pub(crate) struct World {
     pub servers: Vec<Server>,
     pub sent: Vec<Sent>,
     pub history: History,
@@ -71,7 +72,7 @@ pub struct World {
 }
 
 impl World {
-    pub fn new(script: &mut Script, size: u8) -> Result<Self, Mistake> {
+    pub(crate) fn new(script: &mut Script, size: u8) -> Result<Self, Mistake> {
         let initial: Rc<[_]> =
             (0..size).map(|server| script.initial(server, size)).collect::<Result<_, _>>()?;
         let servers: Vec<_> = initial.iter().copied().map(Server::new).collect();
@@ -82,22 +83,22 @@ impl World {
         Ok(Self { servers, sent: Vec::new(), history, steps: Vec::new(), payments: 0, initial })
     }
 
-    pub fn size(&self) -> u8 {
+    pub(crate) fn size(&self) -> u8 {
         self.servers.len() as u8
     }
 
-    pub fn server(&self, name: u8) -> &Server {
+    pub(crate) fn server(&self, name: u8) -> &Server {
         &self.servers[usize::from(name)]
     }
 
     /// Returns an estimate of the memory that a copy takes. It is the same on every platform.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         400 + 112 * self.servers.len() + 24 * self.sent.len() + 12 * self.steps.len()
     }
 
     /// Takes a step. One that isn't possible, such as the arrival of a message that was never
     /// sent, has no effect.
-    pub fn take(&mut self, script: &mut Script, step: Step) -> Result<(), Mistake> {
+    pub(crate) fn take(&mut self, script: &mut Script, step: Step) -> Result<(), Mistake> {
         script.charge(STEP_WORK);
         match step {
             Step::Elect { candidate, voters, delivery } => {
@@ -134,7 +135,7 @@ impl World {
         Ok(())
     }
 
-    pub fn position_of(&self, label: Label) -> Option<usize> {
+    pub(crate) fn position_of(&self, label: Label) -> Option<usize> {
         let first = self.sent.partition_point(|sent| sent.label.step < label.step);
         let mut of_step =
             self.sent[first..].iter().take_while(|sent| sent.label.step == label.step);

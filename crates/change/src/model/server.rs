@@ -9,7 +9,7 @@ use crate::script::{
 };
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Server {
+pub(crate) struct Server {
     pub variables: Variables,
     /// The payments that its bank has applied since it started, with a bit for each.
     pub bank: u64,
@@ -22,35 +22,35 @@ pub struct Server {
 // The `expect`s below cannot fail: a script is stopped if it assigns a value of another type to one
 // of these variables.
 impl Server {
-    pub fn new(variables: Variables) -> Self {
+    pub(crate) fn new(variables: Variables) -> Self {
         Self { variables, bank: 0, last_applied: 0, was_cut: false }
     }
 
     /// Whether it is the leader of the same term as it was `before`.
-    pub fn still_leads(&self, before: &Self, values: &Values) -> bool {
+    pub(crate) fn still_leads(&self, before: &Self, values: &Values) -> bool {
         self.is_leader() && before.is_leader() && self.term(values) == before.term(values)
     }
 
-    pub fn is_leader(&self) -> bool {
+    pub(crate) fn is_leader(&self) -> bool {
         self.variables[ROLE] == ValueId::LEADER
     }
 
-    pub fn term(&self, values: &Values) -> i32 {
+    pub(crate) fn term(&self, values: &Values) -> i32 {
         values.integer(self.variables[CURRENT_TERM]).expect("currentTerm is a number")
     }
 
-    pub fn log<'a>(&self, values: &'a Values) -> &'a [LogEntry] {
+    pub(crate) fn log<'a>(&self, values: &'a Values) -> &'a [LogEntry] {
         values.log(self.variables[LOG]).expect("log is a log")
     }
 
     /// Returns the entries that this server takes for committed.
-    pub fn committed<'a>(&self, values: &'a Values) -> &'a [LogEntry] {
+    pub(crate) fn committed<'a>(&self, values: &'a Values) -> &'a [LogEntry] {
         let index = values.integer(self.variables[COMMIT_INDEX]).expect("commitIndex is a number");
         let log = self.log(values);
         &log[..log.len().min(index.max(0) as usize)]
     }
 
-    pub fn has_applied(&self, payment: Payment) -> bool {
+    pub(crate) fn has_applied(&self, payment: Payment) -> bool {
         self.bank & (1 << payment.0) != 0
     }
 }

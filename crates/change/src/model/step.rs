@@ -4,10 +4,10 @@
 use crate::script::Rpc;
 
 /// The `room` of a message that can carry a whole log.
-pub const UNLIMITED_ROOM: u8 = 200;
+pub(crate) const UNLIMITED_ROOM: u8 = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// A server's election timeout passes, and its requests reach the voters.
     Elect {
         candidate: u8,
@@ -43,7 +43,7 @@ pub enum Step {
 
 /// How far the messages of a step get. Any of them can also arrive in a later [`Step::Late`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Delivery {
+pub(crate) enum Delivery {
     /// A leader repeats until nothing changes. A candidate whose term was behind tries once more.
     Full,
     /// The requests and their replies arrive, and nothing is repeated.
@@ -55,7 +55,7 @@ pub enum Delivery {
 /// The name of a message. It doesn't depend on the content, so a run can be replayed with another
 /// script or without one of its steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Label {
+pub(crate) struct Label {
     /// The position of the step that sent it.
     pub step: u16,
     pub from: u8,
@@ -68,31 +68,31 @@ pub struct Label {
 
 /// A set of servers, with a bit for each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Servers(pub u8);
+pub(crate) struct Servers(pub u8);
 
 impl Servers {
-    pub fn all(size: u8) -> Self {
+    pub(crate) fn all(size: u8) -> Self {
         Self((1 << size) - 1)
     }
 
-    pub fn contains(self, server: u8) -> bool {
+    pub(crate) fn contains(self, server: u8) -> bool {
         self.0 & (1 << server) != 0
     }
 
-    pub fn without(self, server: u8) -> Self {
+    pub(crate) fn without(self, server: u8) -> Self {
         Self(self.0 & !(1 << server))
     }
 
-    pub fn len(self) -> u8 {
+    pub(crate) fn len(self) -> u8 {
         self.0.count_ones() as u8
     }
 
-    pub fn iter(self) -> impl Iterator<Item = u8> + Clone {
+    pub(crate) fn iter(self) -> impl Iterator<Item = u8> + Clone {
         (0..8).filter(move |server| self.contains(*server))
     }
 
     /// Returns all subsets, the empty one first.
-    pub fn subsets(self) -> impl Iterator<Item = Self> {
+    pub(crate) fn subsets(self) -> impl Iterator<Item = Self> {
         (0..=self.0).filter(move |bits| bits & !self.0 == 0).map(Self)
     }
 }
@@ -105,7 +105,7 @@ impl FromIterator<u8> for Servers {
 
 impl Step {
     /// Returns the same step for servers that have been renamed.
-    pub fn renamed(self, name: impl Fn(u8) -> u8) -> Self {
+    pub(crate) fn renamed(self, name: impl Fn(u8) -> u8) -> Self {
         let set = |servers: Servers| servers.iter().map(&name).collect();
         match self {
             Self::Elect { candidate, voters, delivery } => {

@@ -14,7 +14,7 @@ use raftbank_text::count;
 const MAX_TOLD_STEPS: usize = 24;
 
 /// The rounds of healing that a report tells.
-pub struct Healing {
+pub(super) struct Healing {
     /// The whole run: the steps before healing, those of the told rounds, and a [`Step::Heal`].
     pub steps: Vec<Step>,
     pub down: Servers,
@@ -74,12 +74,18 @@ impl Healing {
     }
 
     /// Whether the step at this position is a part of healing.
-    pub fn has_begun(&self, position: usize) -> bool {
+    pub(super) fn has_begun(&self, position: usize) -> bool {
         position >= self.round_starts[0]
     }
 
     /// Adds to the `plain` sentence of a step where in healing it stands, and what it fails to do.
-    pub fn sentence(&self, position: usize, plain: &str, before: &World, after: &World) -> String {
+    pub(super) fn sentence(
+        &self,
+        position: usize,
+        plain: &str,
+        before: &World,
+        after: &World,
+    ) -> String {
         let round = self.round_starts.binary_search(&position).ok();
         let mut sentences = Vec::new();
         if round == Some(0) {
@@ -116,7 +122,7 @@ impl Healing {
 }
 
 /// Says how healing has ended in this world.
-pub fn outcome(world: &World) -> String {
+pub(super) fn outcome(world: &World) -> String {
     match world.history.violation {
         Some(Violation::Stalled(stall)) => verdict::of_stall(stall),
         _ => "A new payment is answered, and every running server applies it.".to_owned(),

@@ -254,7 +254,12 @@ impl Replay {
 }
 
 /// Replays a run that fails, and tells it.
-pub fn tell(text: &str, size: u8, steps: &[Step], is_shortest: bool) -> Result<Failure, Mistake> {
+pub(crate) fn tell(
+    text: &str,
+    size: u8,
+    steps: &[Step],
+    is_shortest: bool,
+) -> Result<Failure, Mistake> {
     let mut changed = Replay::new(text, size, steps)?;
     let healing = Healing::unfold(&mut changed, steps)?;
     let steps = healing.as_ref().map_or(steps, |healing| &healing.steps);

@@ -13,7 +13,7 @@ use crate::script::{
 use raftbank_text::{count_irregular, list, plural};
 
 /// Tells the step that has led from the world `before` to the world `after`.
-pub fn sentence(step: Step, before: &World, after: &World, script: &Script) -> String {
+pub(super) fn sentence(step: Step, before: &World, after: &World, script: &Script) -> String {
     let change = Change { before, after, script, values: &script.values() };
     let mut sentences = Vec::new();
     let mut elected = None;
@@ -383,7 +383,7 @@ fn names(servers: Servers) -> String {
 }
 
 /// Returns a sentence about some servers, unless there are none.
-pub fn they(servers: Servers, singular: &str, several: &str) -> Option<String> {
+pub(super) fn they(servers: Servers, singular: &str, several: &str) -> Option<String> {
     (servers.len() > 0)
         .then(|| format!("{} {}.", names(servers), plural(servers.len().into(), singular, several)))
 }

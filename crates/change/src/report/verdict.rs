@@ -57,7 +57,7 @@ impl Property {
 }
 
 /// Returns the property that is violated, and a sentence that says how.
-pub fn of_violation(violation: &Violation, values: &Values) -> (Property, String) {
+pub(super) fn of_violation(violation: &Violation, values: &Values) -> (Property, String) {
     let name = |server: &u8| server_name(*server);
     match violation {
         Violation::TwoLeaders { term, first, second } => (
@@ -132,12 +132,12 @@ pub fn of_violation(violation: &Violation, values: &Values) -> (Property, String
     }
 }
 
-pub fn line_of(violation: &Violation) -> Option<usize> {
+pub(super) fn line_of(violation: &Violation) -> Option<usize> {
     let Violation::Crashed { crash, .. } = violation else { return None };
     crash.line
 }
 
-pub fn of_stall(stall: Stall) -> String {
+pub(super) fn of_stall(stall: Stall) -> String {
     let what = match stall {
         Stall::NoLeader => "no leader is established".to_owned(),
         Stall::NotAnswered => "no leader answers a new payment".to_owned(),
@@ -148,7 +148,7 @@ pub fn of_stall(stall: Stall) -> String {
     format!("In {HEALING_ROUNDS} rounds of heartbeats and timeouts, {what}.")
 }
 
-pub fn of_loss(loss: Loss) -> String {
+pub(super) fn of_loss(loss: Loss) -> String {
     let payment = payment_of(loss);
     let (payer, payee, amount) = (payment.payer(), payment.payee(), payment.amount());
     match loss {
@@ -167,14 +167,14 @@ pub fn of_loss(loss: Loss) -> String {
     }
 }
 
-pub fn payment_of(loss: Loss) -> Payment {
+pub(super) fn payment_of(loss: Loss) -> Payment {
     let (Loss::Erased(payment) | Loss::Missed { payment, .. } | Loss::PaidTwice { payment, .. }) =
         loss;
     payment
 }
 
 /// Returns a noun phrase for the entry with this command.
-pub fn command(command: ValueId, values: &Values) -> String {
+pub(super) fn command(command: ValueId, values: &Values) -> String {
     match command.payment() {
         Some(payment) => payment.name(),
         None if command == ValueId::NONE => "an empty entry".to_owned(),
@@ -183,12 +183,12 @@ pub fn command(command: ValueId, values: &Values) -> String {
 }
 
 /// Returns a noun phrase for an entry with its term.
-pub fn entry(entry: &LogEntry, values: &Values) -> String {
+pub(super) fn entry(entry: &LogEntry, values: &Values) -> String {
     format!("{} of term {}", command(entry.command, values), entry.term)
 }
 
 /// Writes a whole log within a sentence.
-pub fn entries(log: &[LogEntry], values: &Values) -> String {
+pub(super) fn entries(log: &[LogEntry], values: &Values) -> String {
     let name = |logged| entry(logged, values);
     match log {
         [] => "empty".to_owned(),

@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 /// The kind of a value, in a student's terms.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub(super) enum Kind {
     None,
     Entry,
     Map,
@@ -51,7 +51,7 @@ impl Kind {
     }
 
     /// Returns the kind that one of Rhai's messages means by this name.
-    pub fn of_type(name: &str) -> Self {
+    pub(super) fn of_type(name: &str) -> Self {
         match name {
             "()" => Self::None,
             "map" => Self::Map,
@@ -66,7 +66,7 @@ impl Kind {
         }
     }
 
-    pub fn noun(self) -> &'static str {
+    pub(super) fn noun(self) -> &'static str {
         match self {
             Self::None => "None",
             Self::Entry => "an entry",
@@ -85,7 +85,7 @@ impl Kind {
 
 /// The treatment of values that cannot be compared, which a script's functions share.
 #[derive(Default)]
-pub struct Strictness {
+pub(crate) struct Strictness {
     /// Whether such values count as unequal, and neither as less nor as greater.
     pub is_lenient: Cell<bool>,
     /// Whether a comparison was refused that would otherwise have had that result.
@@ -94,7 +94,7 @@ pub struct Strictness {
 
 impl Strictness {
     /// Passes on a comparison's result. A refusal becomes `None` if the script runs leniently.
-    pub fn apply<T>(&self, result: Result<T, HostError>) -> Result<Option<T>, HostError> {
+    pub(crate) fn apply<T>(&self, result: Result<T, HostError>) -> Result<Option<T>, HostError> {
         if self.is_lenient.get() {
             return Ok(result.ok());
         }
@@ -103,7 +103,7 @@ impl Strictness {
 }
 
 /// Replaces Rhai's comparisons. Numbers and strings have their own, which Rhai finds sooner.
-pub fn register_operators(engine: &mut Engine, strictness: &Rc<Strictness>) {
+pub(super) fn register_operators(engine: &mut Engine, strictness: &Rc<Strictness>) {
     for (operator, if_equal) in [("==", true), ("!=", false)] {
         let strictness = strictness.clone();
         engine
@@ -132,7 +132,7 @@ pub fn register_operators(engine: &mut Engine, strictness: &Rc<Strictness>) {
     }
 }
 
-pub fn contains(
+pub(super) fn contains(
     list: &Array,
     wanted: &Dynamic,
     strictness: &Strictness,
@@ -149,7 +149,7 @@ pub fn contains(
     Ok(false)
 }
 
-pub fn sort(list: &mut Array) -> Result<(), HostError> {
+pub(super) fn sort(list: &mut Array) -> Result<(), HostError> {
     // If all neighbours can be compared, then any two elements can.
     for pair in list.windows(2) {
         order(&pair[0], &pair[1])?;
@@ -159,7 +159,7 @@ pub fn sort(list: &mut Array) -> Result<(), HostError> {
 }
 
 /// Refuses two values that could never be equal, because of their kinds.
-pub fn check_kinds(left: &Dynamic, right: &Dynamic) -> Result<(), HostError> {
+pub(super) fn check_kinds(left: &Dynamic, right: &Dynamic) -> Result<(), HostError> {
     match (Kind::of(left), Kind::of(right)) {
         (Kind::None, _) | (_, Kind::None) => Ok(()),
 
@@ -215,7 +215,7 @@ fn natural_order(left: &Dynamic, right: &Dynamic) -> Option<Ordering> {
 }
 
 /// Words the mistake of comparing these kinds, or of ordering a kind that has no order.
-pub fn refusal(left: Kind, right: Kind) -> HostError {
+pub(super) fn refusal(left: Kind, right: Kind) -> HostError {
     let hint = match (left.min(right), left.max(right)) {
         (Kind::None, _) => "None is neither less nor greater than anything. Test for it with ==.",
         (Kind::Entry, Kind::Text) => "Use the entry’s command: add .command.",

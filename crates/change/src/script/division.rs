@@ -5,7 +5,7 @@ use super::mistake::Mistake;
 use super::tokens::{Comment, Patch, Tokens};
 
 /// A comment that directly follows a value, and begins with another one.
-pub struct Division<'a> {
+pub(super) struct Division<'a> {
     script: &'a Tokens,
     comment: &'a Comment,
     /// The code after the `//`, up to a comment of its own.
@@ -13,7 +13,7 @@ pub struct Division<'a> {
 }
 
 /// Returns the comments that could be divisions.
-pub fn candidates(script: &Tokens) -> Vec<Division<'_>> {
+pub(super) fn candidates(script: &Tokens) -> Vec<Division<'_>> {
     let declared = script.declared();
     let mut divisions = Vec::new();
     for comment in &script.comments {
@@ -40,7 +40,7 @@ pub fn candidates(script: &Tokens) -> Vec<Division<'_>> {
 }
 
 /// Refuses a script that parses, but in which a comment can only be a division.
-pub fn check(script: &Tokens) -> Result<(), Mistake> {
+pub(super) fn check(script: &Tokens) -> Result<(), Mistake> {
     let divisions = candidates(script);
     // Nobody divides by 1, so such a script numbers its lines.
     let numbers_lines = divisions.iter().any(|division| division.rest.integer(0) == Some(1));
@@ -52,7 +52,7 @@ pub fn check(script: &Tokens) -> Result<(), Mistake> {
 }
 
 /// Returns the division that has made the parser refuse the token `at`, if there is one.
-pub fn cause_of_error(script: &Tokens, at: usize) -> Option<Mistake> {
+pub(super) fn cause_of_error(script: &Tokens, at: usize) -> Option<Mistake> {
     let cause = candidates(script).into_iter().find(|division| {
         let next = division.comment.after + 1;
         next == at || next < at && division.ends_like_code()
@@ -61,7 +61,7 @@ pub fn cause_of_error(script: &Tokens, at: usize) -> Option<Mistake> {
 }
 
 impl Division<'_> {
-    pub fn mistake(&self) -> Mistake {
+    pub(super) fn mistake(&self) -> Mistake {
         let problem = "// starts a comment, so the rest of this line is ignored.";
         self.script.mistake(
             self.comment.after,
@@ -71,7 +71,7 @@ impl Division<'_> {
     }
 
     /// Returns the patch that makes this a division.
-    pub fn patch(&self) -> Patch {
+    pub(super) fn patch(&self) -> Patch {
         Patch { bytes: self.comment.bytes.clone(), text: format!("/{}", self.rest.source()) }
     }
 

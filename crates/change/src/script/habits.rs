@@ -3,7 +3,7 @@
 use super::mistake::Mistake;
 use super::tokens::Tokens;
 
-pub const MAP_HINT: &str = "A map is written #{ name: value }, and an empty one #{}.";
+pub(super) const MAP_HINT: &str = "A map is written #{ name: value }, and an empty one #{}.";
 const FOR_HINT: &str =
     "Write for peer in this.peers { … }, for i in range(0, count) { … } or while condition { … }.";
 const IF_HINT: &str = "Write if condition { a } else { b }, which is a value too.";
@@ -79,18 +79,18 @@ const FUNCTIONS: [(&str, &str); 12] = [
 ];
 
 /// Returns what to write instead of a function that doesn't exist.
-pub fn function_hint(name: &str) -> Option<&'static str> {
+pub(super) fn function_hint(name: &str) -> Option<&'static str> {
     let known = FUNCTIONS.iter().find(|(names, _)| names.split(',').any(|other| other == name));
     known.map(|(_, hint)| *hint)
 }
 
 /// Returns what to write instead of a field that doesn't exist.
-pub fn field_hint(name: &str) -> Option<&'static str> {
+pub(super) fn field_hint(name: &str) -> Option<&'static str> {
     matches!(name, "length" | "size").then_some(LENGTH_HINT)
 }
 
 /// Returns the first habit on the line of the token that the parser has refused.
-pub fn cause_of_error(tokens: &Tokens, refused: usize) -> Option<Mistake> {
+pub(super) fn cause_of_error(tokens: &Tokens, refused: usize) -> Option<Mistake> {
     let declared = tokens.declared();
     let line = tokens.of_line(refused);
 

@@ -20,14 +20,14 @@ const MAX_ENTRY_FIELDS: usize = 5;
 const MAX_MESSAGES: usize = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Rpc {
+pub(crate) enum Rpc {
     RequestVote,
     AppendEntries,
 }
 
 /// Something that a handler does outside its server's variables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Effect {
+pub(crate) enum Effect {
     Send { rpc: Rpc, to: u8, arguments: ValueId },
     Apply { index: i32, command: ValueId },
     Answer { payment: u8 },
@@ -35,9 +35,9 @@ pub enum Effect {
 
 /// The value of `this`. The variables themselves are in the [`Host`].
 #[derive(Clone)]
-pub struct This;
+pub(super) struct This;
 
-pub struct Host {
+pub(super) struct Host {
     pub values: Values,
     meter: Rc<Meter>,
     /// The server's variables when the call began.
@@ -54,10 +54,10 @@ pub struct Host {
     pub last_line: Option<usize>,
 }
 
-pub type SharedHost = Rc<RefCell<Host>>;
+pub(super) type SharedHost = Rc<RefCell<Host>>;
 
 impl Host {
-    pub fn new(meter: Rc<Meter>) -> Self {
+    pub(super) fn new(meter: Rc<Meter>) -> Self {
         Self {
             values: Values::new(),
             meter,
@@ -71,7 +71,7 @@ impl Host {
         }
     }
 
-    pub fn begin_call(&mut self, variables: &Variables) {
+    pub(super) fn begin_call(&mut self, variables: &Variables) {
         self.before = *variables;
         self.loaded.fill(None);
         self.is_written.fill(false);
@@ -81,7 +81,7 @@ impl Host {
     }
 
     /// Returns the variables that the call has assigned, with their new values.
-    pub fn writes(&mut self) -> Result<Box<[(u8, ValueId)]>, HostError> {
+    pub(super) fn writes(&mut self) -> Result<Box<[(u8, ValueId)]>, HostError> {
         let mut writes = Vec::new();
         for (variable, value) in self.loaded.iter().enumerate() {
             if self.is_written[variable]
@@ -106,7 +106,7 @@ impl Host {
     }
 
     /// Returns a copy of a stored value for the script, which pays for it.
-    pub fn load(&self, id: ValueId) -> Result<Dynamic, HostError> {
+    pub(super) fn load(&self, id: ValueId) -> Result<Dynamic, HostError> {
         let value = self.values.load(id);
         self.meter.weigh(&value, 1)?;
         Ok(value)
@@ -168,7 +168,7 @@ impl Host {
 }
 
 /// Refuses a value that the checks could not read in one of the variables that they watch.
-pub fn check_type(variable: usize, value: &Dynamic) -> Result<(), HostError> {
+pub(super) fn check_type(variable: usize, value: &Dynamic) -> Result<(), HostError> {
     let is_role =
         || value.read_lock::<ImmutableString>().is_some_and(|role| ROLES.contains(&role.as_str()));
     let shown = || if value.is_unit() { "None".to_owned() } else { printable(&value.to_string()) };
@@ -190,14 +190,19 @@ pub fn check_type(variable: usize, value: &Dynamic) -> Result<(), HostError> {
     }
 }
 
-pub fn unknown_role(line: Option<usize>, role: &str) -> Mistake {
+pub(super) fn unknown_role(line: Option<usize>, role: &str) -> Mistake {
     let hint = "The roles are \"follower\", \"candidate\" and \"leader\".";
     Mistake::new(line, format!("“{}” is not a role.", printable(role)), hint)
 }
 
 /// Offers a variable as `this.name`. Reads go through the host, which thereby learns what the
 /// outcome of the call depends on.
-pub fn register_variable(engine: &mut Engine, host: &SharedHost, variable: usize, name: &str) {
+pub(super) fn register_variable(
+    engine: &mut Engine,
+    host: &SharedHost,
+    variable: usize,
+    name: &str,
+) {
     let (reader, writer) = (host.clone(), host.clone());
     engine.register_get(name, move |context: NativeCallContext, _: &mut This| -> HostResult<_> {
         let mut host = reader.borrow_mut();
@@ -213,7 +218,7 @@ pub fn register_variable(engine: &mut Engine, host: &SharedHost, variable: usize
 }
 
 /// Offers the functions that send a message, apply an entry and answer a client.
-pub fn register_effects(engine: &mut Engine, host: &SharedHost) {
+pub(super) fn register_effects(engine: &mut Engine, host: &SharedHost) {
     let senders =
         [("send_request_vote", Rpc::RequestVote), ("send_append_entries", Rpc::AppendEntries)];
     for (name, rpc) in senders {
@@ -235,7 +240,7 @@ pub fn register_effects(engine: &mut Engine, host: &SharedHost) {
 }
 
 /// Offers the log's fields and methods. As in the paper, its first entry has index 1.
-pub fn register_log(engine: &mut Engine, host: &SharedHost) {
+pub(super) fn register_log(engine: &mut Engine, host: &SharedHost) {
     let [getter, setter, appender, slicer] = std::array::from_fn(|_| host.clone());
     engine
         .register_type_with_name::<This>("server")

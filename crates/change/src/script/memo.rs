@@ -19,7 +19,7 @@ enum Node {
 }
 
 #[derive(Default)]
-pub struct Memo {
+pub(super) struct Memo {
     roots: Map<Call, Node>,
     children: Map<(u32, ValueId), Node>,
     outcomes: Set<Rc<Outcome>>,
@@ -28,7 +28,7 @@ pub struct Memo {
 }
 
 impl Memo {
-    pub fn get(&self, call: Call, variables: &Variables) -> Option<Rc<Outcome>> {
+    pub(super) fn get(&self, call: Call, variables: &Variables) -> Option<Rc<Outcome>> {
         let mut node = *self.roots.get(&call)?;
         loop {
             match node {
@@ -41,7 +41,7 @@ impl Memo {
     }
 
     /// Records a call that read the variables `reads`, in that order.
-    pub fn insert(
+    pub(super) fn insert(
         &mut self,
         call: Call,
         variables: &Variables,

@@ -21,14 +21,14 @@ const ELEMENT_WORK: u64 = 3;
 const ELEMENTS_PER_OPERATION: u64 = 4;
 
 #[derive(Default)]
-pub struct Meter {
+pub(super) struct Meter {
     pub operations: Cell<u64>,
     elements: Cell<u64>,
 }
 
 impl Meter {
     /// Counts that a value is copied or searched so many times.
-    pub fn weigh(&self, value: &Dynamic, times: u64) -> Result<(), HostError> {
+    pub(super) fn weigh(&self, value: &Dynamic, times: u64) -> Result<(), HostError> {
         self.elements.set(self.elements.get() + times * weight(value));
         if self.elements.get() <= MAX_ELEMENTS {
             return Ok(());
@@ -41,7 +41,7 @@ impl Meter {
     }
 
     /// Returns the work of the call that has ended, and starts again from zero.
-    pub fn take_work(&self) -> u64 {
+    pub(super) fn take_work(&self) -> u64 {
         let operations = self.operations.take();
         let elements = self.elements.take().saturating_sub(ELEMENTS_PER_OPERATION * operations);
         OPERATION_WORK * operations + ELEMENT_WORK * elements

@@ -19,7 +19,7 @@ const TEST_FOR_NONE: &str = "Write a comparison, such as value != None or list.l
 const CHECK_TYPES: &str = "Check the types of the values on this line.";
 
 /// Classifies the error of a call of `handler`.
-pub fn explain(mut error: &Error, handler: &str, tokens: &Tokens) -> HostError {
+pub(super) fn explain(mut error: &Error, handler: &str, tokens: &Tokens) -> HostError {
     // Rhai wraps an error once for each call that it passes through. The innermost is the cause.
     let mut call = None;
     while let Error::ErrorInFunctionCall(name, _, inner, position) = error {

@@ -40,10 +40,11 @@ mod syntax;
 mod tokens;
 mod value;
 
-pub use host::{Effect, Rpc};
-pub use mistake::{Crash, Mistake};
+pub(crate) use host::{Effect, Rpc};
+pub(crate) use mistake::Crash;
+pub use mistake::Mistake;
 pub use source::MAX_SCRIPT_BYTES;
-pub use value::{LogEntry, MAX_PAYMENTS, Payment, ValueId, Values, server_name};
+pub(crate) use value::{LogEntry, MAX_PAYMENTS, Payment, ValueId, Values, server_name};
 
 use compare::Strictness;
 use host::{Host, SharedHost, This};
@@ -58,7 +59,7 @@ use std::rc::Rc;
 use value::printable;
 
 /// The variables of a server, in the order of [`Script::names`].
-pub type Variables = [ValueId; MAX_VARIABLES];
+pub(crate) type Variables = [ValueId; MAX_VARIABLES];
 
 const MAX_VARIABLES: usize = 24;
 
@@ -66,10 +67,10 @@ const MAX_VARIABLES: usize = 24;
 const FIXED_NAMES: [&str; 6] = ["id", "peers", "currentTerm", "role", "log", "commitIndex"];
 const ID: usize = 0;
 const PEERS: usize = 1;
-pub const CURRENT_TERM: usize = 2;
-pub const ROLE: usize = 3;
-pub const LOG: usize = 4;
-pub const COMMIT_INDEX: usize = 5;
+pub(crate) const CURRENT_TERM: usize = 2;
+pub(crate) const ROLE: usize = 3;
+pub(crate) const LOG: usize = 4;
+pub(crate) const COMMIT_INDEX: usize = 5;
 
 /// The costs in the search's budget. One unit is roughly ten nanoseconds.
 const CALL_WORK: u64 = 12;
@@ -78,7 +79,7 @@ const BYTE_WORK: u64 = 2;
 
 /// The functions that a script must have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Handler {
+pub(crate) enum Handler {
     InitialState,
     Persistent,
     Restart,
@@ -106,11 +107,11 @@ const SIGNATURES: [(&str, &[&str]); 10] = [
 ];
 
 impl Handler {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         SIGNATURES[self as usize].0
     }
 
-    pub fn with(self, given: &[ValueId]) -> Call {
+    pub(crate) fn with(self, given: &[ValueId]) -> Call {
         let mut arguments = [ValueId::NONE; 3];
         arguments[..given.len()].copy_from_slice(given);
         Call { handler: self, arguments }
@@ -118,14 +119,14 @@ impl Handler {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Call {
+pub(crate) struct Call {
     pub handler: Handler,
     arguments: [ValueId; 3],
 }
 
 /// What a call did. A call that crashed did nothing else.
 #[derive(Debug, Default, PartialEq, Eq, Hash)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub writes: Box<[(u8, ValueId)]>,
     pub effects: Box<[Effect]>,
     /// The reply to a request, or [`ValueId::NONE`].
@@ -133,7 +134,7 @@ pub struct Outcome {
     pub crash: Option<Box<Crash>>,
 }
 
-pub struct Script {
+pub(crate) struct Script {
     engine: Engine,
     source: Source,
     host: SharedHost,
@@ -148,7 +149,7 @@ pub struct Script {
 }
 
 impl Script {
-    pub fn compile(text: &str) -> Result<Self, Mistake> {
+    pub(crate) fn compile(text: &str) -> Result<Self, Mistake> {
         let meter = Rc::new(Meter::default());
         let strictness = Rc::new(Strictness::default());
         let mut engine = sandbox::engine(&meter, &strictness);
@@ -223,7 +224,7 @@ impl Script {
     }
 
     /// Returns the variables with which a server of a cluster of `size` starts.
-    pub fn initial(&mut self, server: u8, size: u8) -> Result<Variables, Mistake> {
+    pub(crate) fn initial(&mut self, server: u8, size: u8) -> Result<Variables, Mistake> {
         let state = self.declared_state(server, size)?;
         let mut variables = self.identity(server, size);
         for (variable, name) in self.names.iter().enumerate().skip(CURRENT_TERM) {
@@ -241,7 +242,7 @@ impl Script {
     }
 
     /// Returns the variables of a server that has crashed, before `on_restart` runs.
-    pub fn after_crash(&self, before: &Variables, initial: &Variables) -> Variables {
+    pub(crate) fn after_crash(&self, before: &Variables, initial: &Variables) -> Variables {
         let mut variables = *initial;
         for &variable in &self.persistent {
             variables[variable] = before[variable];
@@ -273,7 +274,11 @@ impl Script {
     }
 
     /// Calls a handler of the server that has these variables.
-    pub fn call(&mut self, call: Call, variables: &Variables) -> Result<Rc<Outcome>, Mistake> {
+    pub(crate) fn call(
+        &mut self,
+        call: Call,
+        variables: &Variables,
+    ) -> Result<Rc<Outcome>, Mistake> {
         self.work += CALL_WORK;
         if let Some(outcome) = self.memo.get(call, variables) {
             return Ok(outcome);
@@ -296,7 +301,7 @@ impl Script {
 
     /// Refuses the script if a failure is due to a slip. `passes` replays the failing run with
     /// another reading of the script, and says whether all is well then.
-    pub fn rule_out_slips(
+    pub(crate) fn rule_out_slips(
         &self,
         mut passes: impl FnMut(&mut Self) -> Result<bool, Mistake>,
     ) -> Result<(), Mistake> {
@@ -370,26 +375,26 @@ impl Script {
         }
     }
 
-    pub fn values(&self) -> Ref<'_, Values> {
+    pub(crate) fn values(&self) -> Ref<'_, Values> {
         Ref::map(self.host.borrow(), |host| &host.values)
     }
 
-    pub fn integer(&mut self, integer: i32) -> ValueId {
+    pub(crate) fn integer(&mut self, integer: i32) -> ValueId {
         self.host.borrow_mut().values.add_integer(integer)
     }
 
     /// Returns the time and the memory that have been spent, in the units of the search's budget.
-    pub fn work(&self) -> u64 {
+    pub(crate) fn work(&self) -> u64 {
         self.work + BYTE_WORK * (self.memo.bytes + self.values().bytes)
     }
 
     /// Counts work that was done outside the script.
-    pub fn charge(&mut self, work: u64) {
+    pub(crate) fn charge(&mut self, work: u64) {
         self.work += work;
     }
 
     /// Counts memory that is kept outside the script.
-    pub fn charge_bytes(&mut self, bytes: usize) {
+    pub(crate) fn charge_bytes(&mut self, bytes: usize) {
         self.work += BYTE_WORK * bytes as u64;
     }
 }

@@ -14,7 +14,11 @@ const MESSAGE_HINT: &str = "There are two kinds of message, send_request_vote an
                             send_append_entries. Add a field to one of them.";
 
 /// Refuses the first name that nothing defines. `variables` are those of `this`.
-pub fn check(outline: &Outline, tokens: &Tokens, variables: &[String]) -> Result<(), Mistake> {
+pub(super) fn check(
+    outline: &Outline,
+    tokens: &Tokens,
+    variables: &[String],
+) -> Result<(), Mistake> {
     let functions = outline.functions.iter().map(|function| function.name.as_str());
     let callable: BTreeSet<_> = functions.chain(LIBRARY).collect();
     let variables: BTreeSet<_> = variables.iter().map(String::as_str).collect();
@@ -77,13 +81,13 @@ fn key(tokens: &Tokens, at: usize) -> Option<&str> {
 }
 
 /// Returns the names of the fields that the script reads.
-pub fn fields_read(tokens: &Tokens) -> BTreeSet<&str> {
+pub(super) fn fields_read(tokens: &Tokens) -> BTreeSet<&str> {
     let is_read = |at: &usize| tokens.previous(*at) == "." && tokens.text(at + 1) != "=";
     tokens.indices().filter(is_read).filter_map(|at| tokens.name(at)).collect()
 }
 
 /// Returns the tokens that give a value to a field which nothing reads, and which Figure 2 lacks.
-pub fn unread_keys(tokens: &Tokens) -> impl Iterator<Item = (usize, &str)> {
+pub(super) fn unread_keys(tokens: &Tokens) -> impl Iterator<Item = (usize, &str)> {
     let read = fields_read(tokens);
     let is_written = |at: &usize| {
         tokens.text(at + 1) == ":" || tokens.previous(*at) == "." && tokens.text(at + 1) == "="
@@ -93,7 +97,7 @@ pub fn unread_keys(tokens: &Tokens) -> impl Iterator<Item = (usize, &str)> {
 }
 
 /// Returns the mistake of the line that makes a value, if that line misspells the `missing` field.
-pub fn misspelt_key(tokens: &Tokens, missing: &str) -> Option<Mistake> {
+pub(super) fn misspelt_key(tokens: &Tokens, missing: &str) -> Option<Mistake> {
     // Of two spellings, the right one is that of Figure 2, or else the more frequent one.
     let uses = |name| tokens.indices().filter(|at| tokens.name(*at) == Some(name)).count();
     let (at, key) =
@@ -102,7 +106,7 @@ pub fn misspelt_key(tokens: &Tokens, missing: &str) -> Option<Mistake> {
         .then(|| unread_key(tokens, at, key, missing))
 }
 
-pub fn unread_key(tokens: &Tokens, at: usize, key: &str, meant: &str) -> Mistake {
+pub(super) fn unread_key(tokens: &Tokens, at: usize, key: &str, meant: &str) -> Mistake {
     let problem = format!("Nothing reads the field “{}”.", printable(key));
     tokens.mistake(at, problem, format!("Did you mean {}?", printable(meant)))
 }
@@ -112,7 +116,7 @@ fn is_in_figure_2(name: &str) -> bool {
 }
 
 /// Returns the known name that a misspelt one most likely means.
-pub fn closest<'a>(name: &str, known: &BTreeSet<&'a str>) -> Option<&'a str> {
+pub(super) fn closest<'a>(name: &str, known: &BTreeSet<&'a str>) -> Option<&'a str> {
     const MAX_EDITS: usize = 2;
     raftbank_text::spelling::closest(name, known.iter().copied(), MAX_EDITS)
 }

@@ -29,7 +29,11 @@ struct Reading {
 }
 
 /// Returns the text and the mistake of each reading. `variables` are those of `this`.
-pub fn all(outline: &Outline, tokens: &Tokens, variables: &[String]) -> Vec<(String, Mistake)> {
+pub(super) fn all(
+    outline: &Outline,
+    tokens: &Tokens,
+    variables: &[String],
+) -> Vec<(String, Mistake)> {
     let mut readings = Vec::new();
     for (position, function) in outline.functions.iter().enumerate() {
         for variable in 0..function.variables.len() {

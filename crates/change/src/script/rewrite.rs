@@ -19,15 +19,15 @@ const MATCH: &str = "host_match";
 /// Charges for so many copies of a value.
 const WEIGH: &str = "host_weigh";
 /// Returns the server, in a function that has no `this`.
-pub const SERVER: &str = "host_server";
+pub(super) const SERVER: &str = "host_server";
 
-pub const HIDDEN: [&str; 4] = [KEEP, MATCH, WEIGH, SERVER];
+pub(super) const HIDDEN: [&str; 4] = [KEEP, MATCH, WEIGH, SERVER];
 
 /// The sizes from which a literal is weighed.
 const LARGE_LITERAL_TOKENS: usize = 64;
 const LARGE_LITERAL_BYTES: usize = 128;
 
-pub fn register_hidden(engine: &mut Engine, meter: &Rc<Meter>, strictness: Rc<Strictness>) {
+pub(super) fn register_hidden(engine: &mut Engine, meter: &Rc<Meter>, strictness: Rc<Strictness>) {
     let meter = meter.clone();
     engine
         .register_fn(KEEP, |value: &mut Dynamic| value.take())
@@ -42,7 +42,7 @@ pub fn register_hidden(engine: &mut Engine, meter: &Rc<Meter>, strictness: Rc<St
         .register_fn(SERVER, || This);
 }
 
-pub fn patches(outline: &Outline, tokens: &Tokens) -> Vec<Patch> {
+pub(super) fn patches(outline: &Outline, tokens: &Tokens) -> Vec<Patch> {
     let mut patches = Vec::new();
     for function in &outline.functions {
         // Where two additions meet, the one for the inner code comes first.
@@ -116,7 +116,7 @@ fn check_switch(switch: usize, tokens: &Tokens) -> Option<[Patch; 2]> {
 }
 
 /// Returns the `{` of a `switch`, and the first token of each of its cases.
-pub fn cases(switch: usize, tokens: &Tokens) -> Option<(usize, Vec<usize>)> {
+pub(super) fn cases(switch: usize, tokens: &Tokens) -> Option<(usize, Vec<usize>)> {
     let inside =
         |opening| tokens.siblings(opening + 1).take_while(move |at| *at < tokens.closing(opening));
     let has_arms = |at: &usize| inside(*at).any(|at| tokens.text(at) == "=>");

@@ -11,27 +11,27 @@ use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 /// The limits for one call of a handler.
-pub const MAX_OPERATIONS: u64 = 20_000;
-pub const MAX_CALL_DEPTH: usize = 8;
+pub(super) const MAX_OPERATIONS: u64 = 20_000;
+pub(super) const MAX_CALL_DEPTH: usize = 8;
 
 /// The limits for the code.
-pub const MAX_EXPRESSION_DEPTH: usize = 40;
-pub const MAX_FUNCTIONS: usize = 100;
-pub const MAX_LOCAL_VARIABLES: usize = 64;
+pub(super) const MAX_EXPRESSION_DEPTH: usize = 40;
+pub(super) const MAX_FUNCTIONS: usize = 100;
+pub(super) const MAX_LOCAL_VARIABLES: usize = 64;
 
 /// The limits for one value, with all that is nested in it.
-pub const MAX_LIST_ELEMENTS: usize = 512;
-pub const MAX_MAP_FIELDS: usize = 1024;
-pub const MAX_TEXT_BYTES: usize = 8192;
+pub(super) const MAX_LIST_ELEMENTS: usize = 512;
+pub(super) const MAX_MAP_FIELDS: usize = 1024;
+pub(super) const MAX_TEXT_BYTES: usize = 8192;
 
 /// The costs of sorting and of writing a value as text, in copies of that value.
 const SORTING_COPIES: u64 = 8;
 const PRINTING_COPIES: u64 = 4;
 
-pub type HostResult<T> = Result<T, Box<EvalAltResult>>;
+pub(super) type HostResult<T> = Result<T, Box<EvalAltResult>>;
 
 /// The functions and fields that [`engine`] and `host` register, to tell them from misspellings.
-pub const LIBRARY: [&str; 29] = [
+pub(super) const LIBRARY: [&str; 29] = [
     "abs",
     "answer_client",
     "append",
@@ -63,7 +63,7 @@ pub const LIBRARY: [&str; 29] = [
     "values",
 ];
 
-pub fn engine(meter: &Rc<Meter>, strictness: &Rc<Strictness>) -> Engine {
+pub(super) fn engine(meter: &Rc<Meter>, strictness: &Rc<Strictness>) -> Engine {
     let mut engine = Engine::new_raw();
     // Every limit is set, because Rhai's defaults differ between debug and release builds.
     engine

@@ -12,7 +12,11 @@ use super::tokens::Tokens;
 use super::value::{ROLES, printable};
 
 /// Refuses the first slip. `variables` are those of `this`.
-pub fn check(outline: &Outline, tokens: &Tokens, variables: &[String]) -> Result<(), Mistake> {
+pub(super) fn check(
+    outline: &Outline,
+    tokens: &Tokens,
+    variables: &[String],
+) -> Result<(), Mistake> {
     // A variable that holds the server is no copy, and the text doesn't tell which ones do.
     let mut functions = outline.functions.iter();
     let is_server_shared = functions.any(|function| function.shares_this && !function.is_method);
@@ -25,14 +29,19 @@ pub fn check(outline: &Outline, tokens: &Tokens, variables: &[String]) -> Result
     Ok(())
 }
 
-pub fn too_many_variables(line: Option<usize>) -> Mistake {
+pub(super) fn too_many_variables(line: Option<usize>) -> Mistake {
     let problem =
         format!("A function has more than {MAX_LOCAL_VARIABLES} variables and parameters at once.");
     Mistake::new(line, problem, "Split it up, or put several into one list or map.")
 }
 
 /// Words the mistake of changing a local variable, where the value that it copies was meant.
-pub fn changed_copy(tokens: &Tokens, function: &Function, variable: usize, at: usize) -> Mistake {
+pub(super) fn changed_copy(
+    tokens: &Tokens,
+    function: &Function,
+    variable: usize,
+    at: usize,
+) -> Mistake {
     let Variable { name, source, .. } = &function.variables[variable];
     let name = printable(name);
     let (original, hint) = match source {
@@ -58,14 +67,14 @@ pub fn changed_copy(tokens: &Tokens, function: &Function, variable: usize, at: u
 }
 
 /// Words the mistake of declaring a local variable, where the server's was meant.
-pub fn hidden_variable(tokens: &Tokens, name: &str, at: usize) -> Mistake {
+pub(super) fn hidden_variable(tokens: &Tokens, name: &str, at: usize) -> Mistake {
     let name = printable(name);
     let problem = format!("This {name} is a local variable, so the server’s doesn’t change.");
     tokens.mistake(at, problem, format!("Write this.{name} = …; without let."))
 }
 
 /// Words the mistake of declaring a local variable again, where an assignment was meant.
-pub fn second_variable(tokens: &Tokens, variable: &Variable) -> Mistake {
+pub(super) fn second_variable(tokens: &Tokens, variable: &Variable) -> Mistake {
     let problem =
         format!("let makes a second {}, so the first doesn’t change.", printable(&variable.name));
     tokens.mistake(variable.at, problem, "Leave out the let.")

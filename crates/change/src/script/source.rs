@@ -14,7 +14,7 @@ use rhai::{AST, Engine};
 pub const MAX_SCRIPT_BYTES: usize = 20_000;
 
 /// A compiled script.
-pub struct Source {
+pub(super) struct Source {
     /// The code that runs, which `rewrite` may have added to.
     pub ast: AST,
     /// The script as its author wrote it.
@@ -23,7 +23,7 @@ pub struct Source {
 }
 
 impl Source {
-    pub fn compile(engine: &mut Engine, text: &str) -> Result<Self, Mistake> {
+    pub(super) fn compile(engine: &mut Engine, text: &str) -> Result<Self, Mistake> {
         if text.len() > MAX_SCRIPT_BYTES {
             let problem =
                 format!("The script has more than {} bytes.", thousands(MAX_SCRIPT_BYTES as u64));
@@ -51,19 +51,19 @@ impl Source {
     }
 
     /// Returns the line on which a function is defined.
-    pub fn line_of_function(&self, name: &str) -> Option<usize> {
+    pub(super) fn line_of_function(&self, name: &str) -> Option<usize> {
         self.tokens.line(self.tokens.function(name)?.start)
     }
 
     /// Refuses an unknown name, or a slip that the text shows. `variables` are those of `this`.
-    pub fn check(&self, variables: &[String]) -> Result<(), Mistake> {
+    pub(super) fn check(&self, variables: &[String]) -> Result<(), Mistake> {
         names::check(&self.outline, &self.tokens, variables)?;
         slips::check(&self.outline, &self.tokens, variables)
     }
 
     /// Returns other scripts that the author may have meant, each with the mistake that this one
     /// has in that case.
-    pub fn readings(&self, variables: &[String]) -> Vec<(String, Mistake)> {
+    pub(super) fn readings(&self, variables: &[String]) -> Vec<(String, Mistake)> {
         readings::all(&self.outline, &self.tokens, variables)
     }
 }

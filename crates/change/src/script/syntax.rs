@@ -11,7 +11,7 @@ use raftbank_text::sentence;
 use rhai::{LexError, ParseError, ParseErrorType, Position};
 use std::ops::Range;
 
-pub fn explain(ParseError(error, position): &ParseError, tokens: &Tokens) -> Mistake {
+pub(super) fn explain(ParseError(error, position): &ParseError, tokens: &Tokens) -> Mistake {
     let at = tokens.index(*position);
     let mistake = |problem: &str, hint: &str| {
         Mistake::new(position.line().or(tokens.line(at)), problem, hint)
@@ -73,7 +73,7 @@ pub fn explain(ParseError(error, position): &ParseError, tokens: &Tokens) -> Mis
 }
 
 /// Words the mistake of a statement that parses, but belongs to no function.
-pub fn outside_function(position: Position) -> Mistake {
+pub(super) fn outside_function(position: Position) -> Mistake {
     let hint = "Move it into a function. Make a constant a function that returns it.";
     Mistake::new(position.line(), "Code outside a function never runs.", hint)
 }

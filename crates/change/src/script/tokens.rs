@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// A script's text, split as Rhai splits it. Unlike the parser, this goes on after an error.
-pub struct Tokens {
+pub(super) struct Tokens {
     source: String,
     code: Vec<Lexeme>,
     pub comments: Vec<Comment>,
@@ -26,7 +26,7 @@ struct Lexeme {
 }
 
 /// A `//` comment that follows code on its line.
-pub struct Comment {
+pub(super) struct Comment {
     /// The index of the token before it.
     pub after: usize,
     /// Its bytes in the script, with the slashes.
@@ -35,13 +35,13 @@ pub struct Comment {
 
 /// A replacement of some bytes of a script. None adds a line, so mistakes keep their lines.
 #[derive(Clone, PartialEq)]
-pub struct Patch {
+pub(super) struct Patch {
     pub bytes: Range<usize>,
     pub text: String,
 }
 
 impl Tokens {
-    pub fn new(source: &str) -> Self {
+    pub(super) fn new(source: &str) -> Self {
         // Rhai counts a lone carriage return as a new line in a comment, but nowhere else.
         let source = source.replace("\r\n", "\n").replace('\r', "\n");
         let mut offsets_by_line = vec![Vec::new()];
@@ -93,103 +93,103 @@ impl Tokens {
         Self { source, code, comments }
     }
 
-    pub fn source(&self) -> &str {
+    pub(super) fn source(&self) -> &str {
         &self.source
     }
 
-    pub fn indices(&self) -> Range<usize> {
+    pub(super) fn indices(&self) -> Range<usize> {
         0..self.code.len()
     }
 
     /// Returns the index of the token at a position that Rhai has reported.
-    pub fn index(&self, position: Position) -> usize {
+    pub(super) fn index(&self, position: Position) -> usize {
         let place = |position: Position| (position.line(), position.position());
         self.code.partition_point(|lexeme| place(lexeme.position) < place(position))
     }
 
     /// Returns a token as it is written. A string has its quotes.
-    pub fn text(&self, at: usize) -> &str {
+    pub(super) fn text(&self, at: usize) -> &str {
         self.code.get(at).map_or("", |lexeme| &lexeme.text)
     }
 
     /// Returns the text of the token before this one.
-    pub fn previous(&self, at: usize) -> &str {
+    pub(super) fn previous(&self, at: usize) -> &str {
         self.text(at.wrapping_sub(1))
     }
 
-    pub fn name(&self, at: usize) -> Option<&str> {
+    pub(super) fn name(&self, at: usize) -> Option<&str> {
         let Token::Identifier(name) = &self.code.get(at)?.token else { return None };
         Some(name)
     }
 
-    pub fn string(&self, at: usize) -> Option<&str> {
+    pub(super) fn string(&self, at: usize) -> Option<&str> {
         let Token::StringConstant(text) = &self.code.get(at)?.token else { return None };
         Some(text)
     }
 
-    pub fn integer(&self, at: usize) -> Option<i32> {
+    pub(super) fn integer(&self, at: usize) -> Option<i32> {
         let Token::IntegerConstant(integer) = self.code.get(at)?.token else { return None };
         Some(integer)
     }
 
     /// Returns a token's line. After the last token, it is that token's line.
-    pub fn line(&self, at: usize) -> Option<usize> {
+    pub(super) fn line(&self, at: usize) -> Option<usize> {
         self.code.get(at).or(self.code.last())?.position.line()
     }
 
     /// Returns the tokens that share a line with this one.
-    pub fn of_line(&self, at: usize) -> Range<usize> {
+    pub(super) fn of_line(&self, at: usize) -> Range<usize> {
         let line = self.line(at);
         let first = self.code.partition_point(|lexeme| lexeme.position.line() < line);
         first..self.code.partition_point(|lexeme| lexeme.position.line() <= line)
     }
 
     /// Returns the column in which a token's line begins.
-    pub fn indentation(&self, at: usize) -> Option<usize> {
+    pub(super) fn indentation(&self, at: usize) -> Option<usize> {
         self.code.get(self.of_line(at).start)?.position.position()
     }
 
     /// Whether the next token follows without a space.
-    pub fn touches_next(&self, at: usize) -> bool {
+    pub(super) fn touches_next(&self, at: usize) -> bool {
         self.offset(at) + self.text(at).len() == self.offset(at + 1)
     }
 
     /// Whether these texts follow each other from `at` on.
-    pub fn are(&self, at: usize, texts: &[&str]) -> bool {
+    pub(super) fn are(&self, at: usize, texts: &[&str]) -> bool {
         (at..).zip(texts).all(|(at, text)| self.text(at) == *text)
     }
 
     /// Returns the bracket that closes this one, or `at` itself if it opens nothing that is closed.
-    pub fn closing(&self, at: usize) -> usize {
+    pub(super) fn closing(&self, at: usize) -> usize {
         self.code.get(at).map_or(at, |lexeme| lexeme.closing)
     }
 
     /// Returns the tokens from `at` on, without those inside brackets that open there, and without
     /// the brackets that close those.
-    pub fn siblings(&self, at: usize) -> impl Iterator<Item = usize> {
+    pub(super) fn siblings(&self, at: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(at), |at| Some(self.closing(*at) + 1))
             .take_while(|at| *at < self.code.len())
     }
 
     /// Returns the `;` or `}` that ends the statement which goes on at `at`.
-    pub fn end_of_statement(&self, at: usize) -> Option<usize> {
+    pub(super) fn end_of_statement(&self, at: usize) -> Option<usize> {
         self.siblings(at).find(|at| matches!(self.text(*at), ";" | "}"))
     }
 
     /// Returns the tokens of each function, from its `fn` to the next one.
-    pub fn functions(&self) -> Vec<Range<usize>> {
+    pub(super) fn functions(&self) -> Vec<Range<usize>> {
         let starts: Vec<_> = self.indices().filter(|at| self.text(*at) == "fn").collect();
         let ends = starts.iter().copied().skip(1).chain([self.code.len()]);
         starts.iter().zip(ends).map(|(start, end)| *start..end).collect()
     }
 
     /// Returns the tokens of the first function with this name.
-    pub fn function(&self, name: &str) -> Option<Range<usize>> {
+    pub(super) fn function(&self, name: &str) -> Option<Range<usize>> {
         self.functions().into_iter().find(|function| self.text(function.start + 1) == name)
     }
 
     /// Returns the names of all local variables and parameters.
-    pub fn declared(&self) -> BTreeSet<&str> {
+    pub(super) fn declared(&self) -> BTreeSet<&str> {
         let mut names = BTreeSet::new();
         for at in self.indices() {
             match self.text(at) {
@@ -202,7 +202,7 @@ impl Tokens {
         names
     }
 
-    pub fn mistake(
+    pub(super) fn mistake(
         &self,
         at: usize,
         problem: impl Into<String>,
@@ -216,23 +216,23 @@ impl Tokens {
     }
 
     /// Returns some tokens on one line, without the comments between them.
-    pub fn join(&self, tokens: Range<usize>) -> String {
+    pub(super) fn join(&self, tokens: Range<usize>) -> String {
         tokens.map(|at| self.text(at)).collect::<Vec<_>>().join(" ")
     }
 
-    pub fn insert_before(&self, at: usize, text: impl Into<String>) -> Patch {
+    pub(super) fn insert_before(&self, at: usize, text: impl Into<String>) -> Patch {
         Patch { bytes: self.offset(at)..self.offset(at), text: text.into() }
     }
 
     /// Replaces a token, unless it is written in another way than [`Self::text`] shows it.
-    pub fn replace(&self, at: usize, text: impl Into<String>) -> Option<Patch> {
+    pub(super) fn replace(&self, at: usize, text: impl Into<String>) -> Option<Patch> {
         let start = self.offset(at);
         let is_literal = self.source[start..].starts_with(self.text(at));
         is_literal.then(|| Patch { bytes: start..start + self.text(at).len(), text: text.into() })
     }
 
     /// Returns the script with these patches. Those for one place are applied in their order.
-    pub fn patched(&self, mut patches: Vec<Patch>) -> String {
+    pub(super) fn patched(&self, mut patches: Vec<Patch>) -> String {
         patches.sort_by_key(|patch| patch.bytes.start);
         let mut script = String::new();
         let mut copied = 0;

@@ -10,8 +10,8 @@ use crate::Set;
 use rhai::{Array, Dynamic, ImmutableString};
 use std::rc::Rc;
 
-pub const MAX_SERVERS: u8 = 5;
-pub const MAX_PAYMENTS: u8 = 64;
+pub(super) const MAX_SERVERS: u8 = 5;
+pub(crate) const MAX_PAYMENTS: u8 = 64;
 const MAX_NESTING: usize = 8;
 
 /// The longest text that a report shows of one value, in characters.
@@ -21,28 +21,28 @@ const PEOPLE: [&str; 8] = ["Alice", "Carol", "Erin", "Grace", "Bob", "Dave", "Fr
 
 /// The number of a value in [`Values`]. Equal values have equal numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct ValueId(pub u32);
+pub(crate) struct ValueId(pub u32);
 
 impl ValueId {
-    pub const NONE: Self = Self(0);
+    pub(crate) const NONE: Self = Self(0);
     /// The last of the three [`ROLES`].
-    pub const LEADER: Self = Self(3);
+    pub(crate) const LEADER: Self = Self(3);
     const FIRST_SERVER: u32 = 4;
     const FIRST_PAYMENT: u32 = Self::FIRST_SERVER + MAX_SERVERS as u32;
 
-    pub fn of_server(server: u8) -> Self {
+    pub(crate) fn of_server(server: u8) -> Self {
         Self(Self::FIRST_SERVER + u32::from(server))
     }
 
-    pub fn server(self) -> Option<u8> {
+    pub(crate) fn server(self) -> Option<u8> {
         self.offset(Self::FIRST_SERVER, MAX_SERVERS)
     }
 
-    pub fn of_payment(payment: Payment) -> Self {
+    pub(crate) fn of_payment(payment: Payment) -> Self {
         Self(Self::FIRST_PAYMENT + u32::from(payment.0))
     }
 
-    pub fn payment(self) -> Option<Payment> {
+    pub(crate) fn payment(self) -> Option<Payment> {
         self.offset(Self::FIRST_PAYMENT, MAX_PAYMENTS).map(Payment)
     }
 
@@ -51,31 +51,31 @@ impl ValueId {
     }
 }
 
-pub const ROLES: [&str; 3] = ["follower", "candidate", "leader"];
+pub(super) const ROLES: [&str; 3] = ["follower", "candidate", "leader"];
 
-pub fn server_name(server: u8) -> String {
+pub(crate) fn server_name(server: u8) -> String {
     format!("S{}", server + 1)
 }
 
 /// A payment, by its place among those of a run. To a script it is a command like "Alice → Bob 10".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Payment(pub u8);
+pub(crate) struct Payment(pub u8);
 
 impl Payment {
-    pub fn payer(self) -> &'static str {
+    pub(crate) fn payer(self) -> &'static str {
         PEOPLE[usize::from(self.0) % PEOPLE.len()]
     }
 
-    pub fn payee(self) -> &'static str {
+    pub(crate) fn payee(self) -> &'static str {
         PEOPLE[(usize::from(self.0) + PEOPLE.len() / 2) % PEOPLE.len()]
     }
 
-    pub fn amount(self) -> u32 {
+    pub(crate) fn amount(self) -> u32 {
         10 * (u32::from(self.0) + 1)
     }
 
     /// Returns "Alice’s payment", with the amount if that payer has paid before.
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         if usize::from(self.0) < PEOPLE.len() {
             return format!("{}’s payment", self.payer());
         }
@@ -85,7 +85,7 @@ impl Payment {
 
 /// An entry of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct LogEntry {
+pub(crate) struct LogEntry {
     pub term: i32,
     pub command: ValueId,
     /// The map that the script stored, which may have more fields.
@@ -94,7 +94,7 @@ pub struct LogEntry {
 
 /// A log as scripts hold it. Their index 1 is the first element.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Log(pub Rc<Vec<LogEntry>>);
+pub(super) struct Log(pub Rc<Vec<LogEntry>>);
 
 #[derive(Debug, PartialEq, Eq, Hash)]
 enum Value {
@@ -108,7 +108,7 @@ enum Value {
     Log(Log),
 }
 
-pub struct Values {
+pub(crate) struct Values {
     values: Set<Value>,
     keys: Set<Box<str>>,
     /// An estimate of the memory that is used. It is the same on every platform.
@@ -117,7 +117,7 @@ pub struct Values {
 
 impl Values {
     /// Starts with the values that [`ValueId`] knows by number.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let mut values = Self { values: Set::default(), keys: Set::default(), bytes: 0 };
         values.add(Value::None);
         let servers = (0..MAX_SERVERS).map(server_name);
@@ -157,16 +157,16 @@ impl Values {
         &self.values[id.0 as usize]
     }
 
-    pub fn add_integer(&mut self, integer: i32) -> ValueId {
+    pub(crate) fn add_integer(&mut self, integer: i32) -> ValueId {
         self.add(Value::Integer(integer))
     }
 
-    pub fn add_list(&mut self, items: impl Iterator<Item = ValueId>) -> ValueId {
+    pub(crate) fn add_list(&mut self, items: impl Iterator<Item = ValueId>) -> ValueId {
         self.add(Value::List(items.collect()))
     }
 
     /// Stores a value that the script has made.
-    pub fn store(&mut self, value: &Dynamic) -> Result<ValueId, HostError> {
+    pub(crate) fn store(&mut self, value: &Dynamic) -> Result<ValueId, HostError> {
         self.store_nested(value, 0)
     }
 
@@ -205,7 +205,7 @@ impl Values {
     }
 
     /// Returns a copy of a value for the script.
-    pub fn load(&self, id: ValueId) -> Dynamic {
+    pub(crate) fn load(&self, id: ValueId) -> Dynamic {
         match self.get(id) {
             Value::None => Dynamic::UNIT,
             Value::Bool(flag) => (*flag).into(),
@@ -226,28 +226,28 @@ impl Values {
         &self.keys[position as usize]
     }
 
-    pub fn integer(&self, id: ValueId) -> Option<i32> {
+    pub(crate) fn integer(&self, id: ValueId) -> Option<i32> {
         let Value::Integer(integer) = self.get(id) else { return None };
         Some(*integer)
     }
 
-    pub fn flag(&self, id: ValueId) -> Option<bool> {
+    pub(crate) fn flag(&self, id: ValueId) -> Option<bool> {
         let Value::Bool(flag) = self.get(id) else { return None };
         Some(*flag)
     }
 
-    pub fn log(&self, id: ValueId) -> Option<&[LogEntry]> {
+    pub(crate) fn log(&self, id: ValueId) -> Option<&[LogEntry]> {
         let Value::Log(log) = self.get(id) else { return None };
         Some(&log.0)
     }
 
-    pub fn field(&self, map: ValueId, name: &str) -> Option<ValueId> {
+    pub(crate) fn field(&self, map: ValueId, name: &str) -> Option<ValueId> {
         let Value::Map(fields) = self.get(map) else { return None };
         fields.iter().find(|(key, _)| self.key(*key) == name).map(|(_, value)| *value)
     }
 
     /// Writes a value for people, on one short line.
-    pub fn show(&self, id: ValueId) -> String {
+    pub(crate) fn show(&self, id: ValueId) -> String {
         let join = |parts: Vec<String>| parts.join(", ");
         printable(&match self.get(id) {
             Value::None => "None".to_owned(),
@@ -272,7 +272,7 @@ impl Values {
 }
 
 /// Shortens a script's text, and replaces the characters that a terminal would obey.
-pub fn printable(text: &str) -> String {
+pub(super) fn printable(text: &str) -> String {
     let reorders = |letter| matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let safe = |letter: char| if letter.is_control() || reorders(letter) { '�' } else { letter };
     let mut shown: String = text.chars().take(MAX_SHOWN).map(safe).collect();

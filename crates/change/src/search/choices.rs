@@ -6,7 +6,7 @@ use crate::model::{Delivery, Servers, Step, UNLIMITED_ROOM, World};
 use crate::script::Script;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Choices {
+pub(super) enum Choices {
     /// Every step that can make a difference.
     All,
     /// Leaves out steps that seldom matter, and payments that would make a log longer than two.
@@ -17,7 +17,7 @@ const SHORT_LOG: usize = 2;
 
 impl Choices {
     /// Returns the steps other than healing, those that are simplest to tell first.
-    pub fn of(self, world: &World, script: &Script) -> Vec<Step> {
+    pub(super) fn of(self, world: &World, script: &Script) -> Vec<Step> {
         use Delivery::{Full, Once, RepliesDelayed, RequestsDelayed};
         let values = script.values();
         let everyone = Servers::all(world.size());
@@ -79,7 +79,7 @@ impl Choices {
 
 /// Returns the steps that bear on counting votes: whole elections, restarts, and votes that arrive
 /// again. Servers that no step has touched are alike, so only the first of them take part.
-pub fn election_steps(world: &World) -> Vec<Step> {
+pub(super) fn election_steps(world: &World) -> Vec<Step> {
     let everyone = Servers::all(world.size());
     let arrived = world.sent.iter().filter(|sent| sent.has_arrived).map(|sent| sent.label.to);
     let touched: Servers = arrived.chain(world.sent.iter().map(|sent| sent.label.from)).collect();
@@ -105,7 +105,7 @@ pub fn election_steps(world: &World) -> Vec<Step> {
 
 /// Returns the ways to heal, that is, to end a run with a working network and a check of progress:
 /// any minority may stay down, and a message may hold just one entry.
-pub fn healings(size: u8) -> impl Iterator<Item = Step> {
+pub(super) fn healings(size: u8) -> impl Iterator<Item = Step> {
     let minorities = move || Servers::all(size).subsets().filter(move |down| 2 * down.len() < size);
     [UNLIMITED_ROOM, 1]
         .into_iter()

@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 
 /// The work that a search may spend on finding a failure: about three seconds. Memory counts as
 /// work too, at two units a byte.
-pub const FULL_BUDGET: u64 = 300_000_000;
+pub(crate) const FULL_BUDGET: u64 = 300_000_000;
 
 /// The work that may be spent on each of the jobs that follow a failure.
 const FOLLOW_UP_BUDGET: u64 = 40_000_000;
@@ -83,7 +83,7 @@ pub fn search(
     search_within(text, seed, FULL_BUDGET, &mut on_progress)
 }
 
-pub fn search_within(
+pub(crate) fn search_within(
     text: &str,
     seed: u64,
     budget: u64,

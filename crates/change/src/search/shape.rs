@@ -7,10 +7,10 @@
 use crate::model::{Step, World};
 use crate::script::{ROLE, Script};
 
-pub type Key = Box<[u32]>;
+pub(super) type Key = Box<[u32]>;
 
 /// Returns a key that is equal only for worlds with the same future.
-pub fn exact(world: &World, script: &Script) -> Key {
+pub(super) fn exact(world: &World, script: &Script) -> Key {
     let mut key = vec![u32::from(world.payments)];
     for server in &world.servers {
         key.extend(server.variables[..script.names.len()].iter().map(|value| value.0));
@@ -42,7 +42,7 @@ pub fn exact(world: &World, script: &Script) -> Key {
 
 /// Returns a world's *shape*: the order of the terms in each log, who leads, whose log was cut, and
 /// how much is committed and answered. It ignores the servers' names and the terms' values.
-pub fn shape(world: &World, script: &Script) -> Key {
+pub(super) fn shape(world: &World, script: &Script) -> Key {
     let values = &*script.values();
     let leaders = world.servers.iter().filter(|server| server.is_leader());
     let newest_leader = leaders.map(|leader| leader.term(values)).max();
@@ -75,7 +75,7 @@ pub fn shape(world: &World, script: &Script) -> Key {
 /// Like [`shape`], but if the last step delivered a message of an earlier term that changed its
 /// receiver, the key includes the receiver's variables. Unchanged Raft ignores such messages, so
 /// the effect is suspect even if no log shows it yet.
-pub fn shape_or_stale_effect(before: &World, after: &World, script: &Script) -> Key {
+pub(super) fn shape_or_stale_effect(before: &World, after: &World, script: &Script) -> Key {
     let key = shape(after, script);
     let Some(&Step::Late { message, .. }) = after.steps.last() else { return key };
     let (old, new) = (before.server(message.to), after.server(message.to));

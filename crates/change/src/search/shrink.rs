@@ -121,7 +121,7 @@ fn complexity(step: Step) -> u32 {
 }
 
 /// Renames the servers in the order in which they first act.
-pub fn in_order_of_appearance(world: &World) -> Vec<Step> {
+pub(super) fn in_order_of_appearance(world: &World) -> Vec<Step> {
     let actors = world.steps.iter().filter_map(|step| match *step {
         Step::Elect { candidate: server, .. }
         | Step::Replicate { leader: server, .. }

@@ -22,7 +22,7 @@ const HARMFUL: [(&str, &[Property], u8, usize); 11] = [
     ("answer-before-commit", &[Property::Durability], 3, 3),
 ];
 
-pub fn story(failure: &Failure) -> String {
+pub(super) fn story(failure: &Failure) -> String {
     let mut lines = Vec::new();
     for (number, moment) in (1..).zip(&failure.steps) {
         let marks: String = failure.marks(number).iter().map(|mark| format!(" [{mark}]")).collect();

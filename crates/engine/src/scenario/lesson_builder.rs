@@ -51,7 +51,7 @@ impl State<'_> {
     /// Evaluates conditions in the Raft world, or under Bitcoin's rule (an [`OtherSide`]) if the
     /// step's view shows that. The text is for an error message: it describes the actual state that
     /// the first condition is about.
-    pub fn evaluate(
+    pub(super) fn evaluate(
         &mut self,
         conditions: &[&Condition],
         view: Option<Show>,

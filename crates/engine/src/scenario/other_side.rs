@@ -29,7 +29,7 @@ pub(super) enum OtherSide {
 
 impl OtherSide {
     /// Computes the side that a view shows, if any, and takes its cost from `steps_left`.
-    pub fn of(
+    pub(super) fn of(
         show: Option<Show>,
         run: &Simulation,
         steps_left: &mut u64,
@@ -67,7 +67,7 @@ impl OtherSide {
 
     /// Evaluates a condition under Bitcoin's rule. Every part of an `and` or `or` is evaluated, so
     /// that one without a meaning here is always reported.
-    pub fn holds(&self, condition: &Condition) -> Result<bool, PlayError> {
+    pub(super) fn holds(&self, condition: &Condition) -> Result<bool, PlayError> {
         let (record, now) = self.moment();
         let count_true = |conditions: &[Condition]| {
             conditions.iter().try_fold(0, |count, part| Ok(count + usize::from(self.holds(part)?)))
@@ -158,7 +158,7 @@ impl OtherSide {
     }
 
     /// Describes the actual state, as a suffix for an error message.
-    pub fn instead(&self) -> String {
+    pub(super) fn instead(&self) -> String {
         let (record, now) = self.moment();
         let servers = record
             .servers(now)

@@ -30,7 +30,7 @@ struct Cell {
 }
 
 /// Reads a text as a table, if it is one. `whole_links` is the number that it has as prose.
-pub fn read(text: &str, whole_links: usize) -> Option<Reading> {
+pub(super) fn read(text: &str, whole_links: usize) -> Option<Reading> {
     // Excel names the separator in a first line of its own.
     let first_line = text.trim_start().lines().next()?;
     if let Some(&[separator]) = first_line.trim_matches('"').strip_prefix("sep=").map(str::as_bytes)

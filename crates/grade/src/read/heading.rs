@@ -42,7 +42,7 @@ const TO: [&str; 15] = [
 const LONG_NAMES: [&str; 5] = ["Enviado el", "Enviada em", "보낸 사람", "보낸 날짜", "받는 사람"];
 
 /// The facts in a block of headers, which may begin a message.
-pub struct Heading {
+pub(super) struct Heading {
     pub sender: Option<String>,
     pub recipient: Option<String>,
     /// Whether it is as it was sent, and not as a mail program shows it.
@@ -52,7 +52,7 @@ pub struct Heading {
 }
 
 impl Heading {
-    pub fn of(headers: &str) -> Option<Self> {
+    pub(super) fn of(headers: &str) -> Option<Self> {
         let (fields, _) = parse_headers(headers.as_bytes()).ok()?;
         let shown = |names: &[&str]| {
             let (_, value) =
@@ -76,7 +76,7 @@ impl Heading {
 }
 
 /// Returns the fields at the start of a text, with their indented continuations.
-pub fn block(text: &str) -> &str {
+pub(super) fn block(text: &str) -> &str {
     let is_header = |line: &&str| {
         field(line).is_some() || (line.starts_with([' ', '\t']) && !line.trim().is_empty())
     };
@@ -84,7 +84,7 @@ pub fn block(text: &str) -> &str {
 }
 
 /// Splits a header's line into its name and its value.
-pub fn field(line: &str) -> Option<(&str, &str)> {
+pub(super) fn field(line: &str) -> Option<(&str, &str)> {
     let (name, value) = line.split_once([':', '：'])?;
     let name = name.trim_end();
     let is_word = !name.is_empty()

@@ -9,7 +9,7 @@ use crate::work::Link;
 use raftbank_sim::sim::run::link::LinkError;
 
 /// The keys of the page's links. A student may hand in a link of the wrong kind.
-pub const KEYS: [&str; 14] = [
+pub(super) const KEYS: [&str; 14] = [
     "homework", "lesson", "run", "work", "solution", "step", "view", "theme", "with", "compare",
     "example", "lab", "change", "race",
 ];
@@ -22,7 +22,7 @@ const CODE_KEYS: [&str; 4] = ["homework", "run", "work", "solution"];
 const STRETCH_MAX: usize = 600;
 
 /// A link, and its place in the stream.
-pub struct Located {
+pub(super) struct Located {
     pub link: Link,
     /// Whether it has a lesson and work, and none of its codes is cut.
     pub is_whole: bool,
@@ -33,7 +33,7 @@ pub struct Located {
 }
 
 /// Finds the links in a text.
-pub fn find_in(text: &str) -> Vec<Located> {
+pub(super) fn find_in(text: &str) -> Vec<Located> {
     find(&stream::of(text.lines()))
 }
 

@@ -27,7 +27,7 @@ struct Contents {
 
 /// Returns the submission that a message is, and any that it forwards. `depth` is the number of
 /// messages around it.
-pub fn read(message: &Message, depth: usize) -> Reading {
+pub(super) fn read(message: &Message, depth: usize) -> Reading {
     let mut contents = Contents::default();
     if let Some(Ok(mail)) = message.is_saved.then(|| parse_mail(message.text.as_bytes())) {
         for part in mail.parts().filter(|part| part.subparts.is_empty()) {

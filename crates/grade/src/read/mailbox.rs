@@ -5,7 +5,7 @@ use super::heading::{self, Heading};
 use crate::mime::HIDDEN_FIELDS;
 use std::collections::BTreeMap;
 
-pub struct Mailbox<'a> {
+pub(super) struct Mailbox<'a> {
     /// The text before the first message.
     pub preface: &'a str,
     pub messages: Vec<Message<'a>>,
@@ -13,7 +13,7 @@ pub struct Mailbox<'a> {
     pub quoted: Vec<usize>,
 }
 
-pub struct Message<'a> {
+pub(super) struct Message<'a> {
     /// The number of its first line.
     pub line: usize,
     /// Its headers and its body.
@@ -30,7 +30,7 @@ struct Open {
     is_in_parts: bool,
 }
 
-pub fn split(text: &str) -> Mailbox<'_> {
+pub(super) fn split(text: &str) -> Mailbox<'_> {
     // A message that was cut lacks its last boundary, and must not swallow those that follow.
     let lines = || (1..).zip(text.split_inclusive('\n'));
     let mut last_lines = BTreeMap::new();

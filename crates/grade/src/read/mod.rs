@@ -29,14 +29,14 @@ use raftbank_text::{list, plural};
 use std::collections::BTreeSet;
 
 /// The heading of the column with a mail's sender.
-pub const SENDER: &str = "From";
+pub(crate) const SENDER: &str = "From";
 
 /// The most ranges of lines that a remark lists.
 const RANGES_MAX: usize = 12;
 
 /// The contents of a text.
 #[derive(Default)]
-pub struct Reading {
+pub(crate) struct Reading {
     /// The links, each after the position of the first link of its submission.
     pub found: Vec<(usize, Found)>,
     /// Sentences about the lines that are not in `found`.
@@ -45,7 +45,7 @@ pub struct Reading {
 
 /// A link, or the place of one that is missing.
 #[derive(Clone)]
-pub struct Found {
+pub(crate) struct Found {
     /// The number of the line on which it begins.
     pub line: usize,
     pub link: Result<Link, GradeError>,
@@ -60,7 +60,7 @@ pub struct Found {
 }
 
 /// Reads a text. Unless it is blank, something is found, if only that it has no link.
-pub fn read(text: &str) -> Reading {
+pub(crate) fn read(text: &str) -> Reading {
     let text = raftbank_input::normalize(text);
     let prose = prose::read(&text);
     let mut reading = submissions(&text, &prose);
@@ -187,7 +187,7 @@ pub fn homework_json(link: &str) -> Option<String> {
 }
 
 /// Returns the first link in a text.
-pub fn first_link(text: &str) -> Result<Link, GradeError> {
+pub(crate) fn first_link(text: &str) -> Result<Link, GradeError> {
     let first = links::find_in(&raftbank_input::normalize(text)).into_iter().next();
     first.map(|found| found.link).ok_or_else(|| not_a_link(text))
 }

@@ -16,13 +16,13 @@ const LINE_MIN: usize = 32;
 const GROWTH_MAX: usize = 8;
 
 /// Returns the whole links in a text, and in its blocks of base64.
-pub fn whole_links(text: &str) -> Vec<Found> {
+pub(super) fn whole_links(text: &str) -> Vec<Found> {
     search(text, &prose::read(text).found, 0)
 }
 
 /// Adds a submission for each whole link of the text that the reading lacks. `plain` has the links
 /// that the text shows as prose.
-pub fn complete(reading: &mut Reading, text: &str, plain: &[Found]) {
+pub(super) fn complete(reading: &mut Reading, text: &str, plain: &[Found]) {
     let mut known: BTreeSet<Link> =
         reading.found.iter().flat_map(|(_, found)| &found.link).cloned().collect();
     let mut lines = Vec::new();
@@ -45,7 +45,7 @@ pub fn complete(reading: &mut Reading, text: &str, plain: &[Found]) {
 }
 
 /// Returns the files in an attachment, which may be a ZIP file.
-pub fn unpack_attachment(name: &str, bytes: &[u8]) -> Vec<TextFile> {
+pub(super) fn unpack_attachment(name: &str, bytes: &[u8]) -> Vec<TextFile> {
     unpack_within(name, bytes, bytes.len() * GROWTH_MAX)
 }
 

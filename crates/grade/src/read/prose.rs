@@ -9,7 +9,7 @@ use raftbank_bank::base::quote;
 const CODE_WORD_MIN: usize = 30;
 
 #[derive(Clone)]
-pub struct Prose {
+pub(super) struct Prose {
     /// The links, and what looks like a piece of one.
     pub found: Vec<Found>,
     /// The numbers of the other lines that are not blank.
@@ -24,7 +24,7 @@ struct Line<'a> {
     has_link: bool,
 }
 
-pub fn read(text: &str) -> Prose {
+pub(super) fn read(text: &str) -> Prose {
     let mut lines: Vec<_> = (1..)
         .zip(text.lines())
         .map(|(number, text)| Line { number, text, has_link: false })
@@ -61,13 +61,13 @@ pub fn read(text: &str) -> Prose {
 }
 
 impl Prose {
-    pub fn whole_links(&self) -> usize {
+    pub(super) fn whole_links(&self) -> usize {
         self.found.iter().filter(|found| found.is_whole).count()
     }
 
     /// Returns the submissions of a text without a sender. It may have been pasted together from
     /// several, so a broken link keeps a row of its own: it may be another student's.
-    pub fn into_reading(self) -> Reading {
+    pub(super) fn into_reading(self) -> Reading {
         let Self { mut found, mut skipped, is_list } = self;
         if !is_list && found.iter().any(Found::has_work) {
             let assignments = found.extract_if(.., |found| found.link.is_ok() && !found.has_work());
@@ -86,7 +86,7 @@ impl Prose {
     }
 }
 
-pub fn unquoted(line: &str) -> &str {
+pub(super) fn unquoted(line: &str) -> &str {
     line.trim_start_matches(['>', ' ', '\t']).trim_end()
 }
 

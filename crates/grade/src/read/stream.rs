@@ -63,7 +63,7 @@ const WRAPPERS_MAX: usize = 3;
 
 /// One byte of the stream.
 #[derive(Clone, Copy, Debug)]
-pub struct Cell {
+pub(super) struct Cell {
     pub byte: u8,
     pub gap: Gap,
     /// The position of its line, from 0.
@@ -72,7 +72,7 @@ pub struct Cell {
 
 /// The whitespace that stood before a byte.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Gap {
+pub(super) enum Gap {
     None,
     Space,
     Line,
@@ -94,7 +94,7 @@ enum Put {
 type Rule = fn(&[Cell], &[Cell]) -> Option<(usize, Put)>;
 
 /// Joins lines into a stream, and undoes their escapes.
-pub fn of<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Cell> {
+pub(super) fn of<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Cell> {
     let mut cells = Vec::new();
     for (line, text) in (0..).zip(lines) {
         let mut gap = Gap::Line;
@@ -121,20 +121,20 @@ pub fn of<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Cell> {
     cells
 }
 
-pub fn starts_with(cells: &[Cell], text: &str) -> bool {
+pub(super) fn starts_with(cells: &[Cell], text: &str) -> bool {
     cells.len() >= text.len()
         && cells.iter().zip(text.bytes()).all(|(cell, byte)| cell.byte == byte)
 }
 
-pub fn ends_with(cells: &[Cell], text: &str) -> bool {
+pub(super) fn ends_with(cells: &[Cell], text: &str) -> bool {
     cells.len().checked_sub(text.len()).is_some_and(|start| starts_with(&cells[start..], text))
 }
 
-pub fn contains(cells: &[Cell], text: &str) -> bool {
+pub(super) fn contains(cells: &[Cell], text: &str) -> bool {
     (0..cells.len()).any(|start| starts_with(&cells[start..], text))
 }
 
-pub fn text(cells: &[Cell]) -> String {
+pub(super) fn text(cells: &[Cell]) -> String {
     cells.iter().map(|cell| char::from(cell.byte)).collect()
 }
 

@@ -42,12 +42,12 @@ pub(super) struct Bound<'a> {
 }
 
 impl<'a> Bound<'a> {
-    pub fn new(tree: &'a Tree<'a>) -> Self {
+    pub(super) fn new(tree: &'a Tree<'a>) -> Self {
         Self { tree, known: BTreeMap::new(), budget: BUDGET, furthest: None }
     }
 
     /// Returns a proof that no history produces the logs by term `until`, if it finds one.
-    pub fn refute(&mut self, until: Term) -> Option<Violation> {
+    pub(super) fn refute(&mut self, until: Term) -> Option<Violation> {
         let tree = self.tree;
         if self.allows(until, tree.logs.iter().map(|(_, log)| tree.node(log))) {
             return None;
@@ -58,7 +58,7 @@ impl<'a> Bound<'a> {
     }
 
     /// Whether some servers might have these logs at the end of `term`. Only `false` is certain.
-    pub fn allows(&mut self, term: Term, logs: impl Iterator<Item = Node>) -> bool {
+    pub(super) fn allows(&mut self, term: Term, logs: impl Iterator<Item = Node>) -> bool {
         self.search(term, logs.map(Fixed::at).collect())
     }
 

@@ -21,7 +21,7 @@ pub(super) struct Tree<'a> {
 
 impl<'a> Tree<'a> {
     /// Builds the tree. The logs must be consistent, and each term must have one leader.
-    pub fn of(logs: &'a Logs) -> Self {
+    pub(super) fn of(logs: &'a Logs) -> Self {
         let prefixes = logs.iter().flat_map(|(_, log)| (0..=log.len()).map(|end| &log[..end]));
         let mut prefixes: Vec<_> = prefixes.collect();
         prefixes.sort_by_key(|prefix| last(prefix));
@@ -29,34 +29,34 @@ impl<'a> Tree<'a> {
         Self { logs, prefixes }
     }
 
-    pub fn size(&self) -> usize {
+    pub(super) fn size(&self) -> usize {
         self.prefixes.len()
     }
 
-    pub fn node(&self, log: &[Term]) -> Node {
+    pub(super) fn node(&self, log: &[Term]) -> Node {
         self.prefixes.partition_point(|prefix| last(prefix) < last(log))
     }
 
-    pub fn length(&self, node: Node) -> usize {
+    pub(super) fn length(&self, node: Node) -> usize {
         self.prefixes[node].len()
     }
 
-    pub fn last(&self, node: Node) -> Position {
+    pub(super) fn last(&self, node: Node) -> Position {
         last(self.prefixes[node])
     }
 
-    pub fn is_prefix(&self, node: Node, of: Node) -> bool {
+    pub(super) fn is_prefix(&self, node: Node, of: Node) -> bool {
         has(self.prefixes[of], self.last(node))
     }
 
     /// Returns the nodes that end in an earlier term.
-    pub fn before(&self, term: Term) -> Range<Node> {
+    pub(super) fn before(&self, term: Term) -> Range<Node> {
         ROOT..self.prefixes.partition_point(|prefix| last(prefix).term < term)
     }
 
     /// Returns the log with which a term's leader started, and the longest that it is known to have
     /// had. Returns `None` if no entry of that term survives.
-    pub fn leader_logs(&self, term: Term) -> Option<(Node, Node)> {
+    pub(super) fn leader_logs(&self, term: Term) -> Option<(Node, Node)> {
         let (first, end) = (self.before(term).end, self.before(term.next()).end);
         if first >= end {
             return None;

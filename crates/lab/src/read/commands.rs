@@ -13,7 +13,7 @@ use raftbank_raft::base::{Index, ServerId};
 use std::collections::BTreeMap;
 
 /// Returns a command in the form in which it is compared, so that `x <- 3` equals `x=3`.
-pub fn normalize(tokens: &[Token]) -> String {
+pub(super) fn normalize(tokens: &[Token]) -> String {
     let text = token::join(tokens).to_lowercase();
     let text = ["<-", "←", ":="].iter().fold(text, |text, arrow| text.replace(arrow, "="));
     text.replace(|letter: char| letter.is_whitespace() || "()[]\"“”".contains(letter), "")
@@ -21,7 +21,11 @@ pub fn normalize(tokens: &[Token]) -> String {
 
 /// Returns the first clash. A row of commands that does not fit its log is added to `unused`. A
 /// log's commands come from such a row below it, or else from its entries.
-pub fn find_clash(terms: &Terms, servers: &[Server], unused: &mut Vec<String>) -> Option<Clash> {
+pub(super) fn find_clash(
+    terms: &Terms,
+    servers: &[Server],
+    unused: &mut Vec<String>,
+) -> Option<Clash> {
     let mut seen = BTreeMap::new();
     let mut clash = None;
     let logs = terms.rows.iter().zip(&terms.commands).zip(servers);

@@ -13,7 +13,7 @@ use crate::parse::is_blank;
 const DEPTH_MAX: usize = 3;
 
 #[derive(Clone, Debug, Default)]
-pub struct Entry<'a> {
+pub(super) struct Entry<'a> {
     /// The first word, which stands for the entry if it has no numbers.
     pub text: &'a str,
     pub numbers: Vec<&'a str>,
@@ -27,7 +27,7 @@ pub struct Entry<'a> {
 
 /// The way in which an entry's numbers are joined.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Shape {
+pub(super) enum Shape {
     #[default]
     Other,
     /// `1:40`, where the second number is often a command.
@@ -48,19 +48,19 @@ impl<'a> Entry<'a> {
         self.command += &normalize(tokens);
     }
 
-    pub fn is_blank(&self) -> bool {
+    pub(super) fn is_blank(&self) -> bool {
         self.numbers.is_empty() && is_blank(self.text)
     }
 }
 
 /// Whether a row's body is several groups that each hold several numbers.
-pub fn has_tuples(body: &[Token]) -> bool {
+pub(super) fn has_tuples(body: &[Token]) -> bool {
     let is_tuple = |token: &&Token| token.is(Kind::Group) && tuple(token, 1).numbers.len() > 1;
     body.iter().filter(is_tuple).count() > 1
 }
 
 /// Splits a body into entries. A single group is the whole log, unless other rows have tuples.
-pub fn split<'a>(body: &[Token<'a>], among_tuples: bool) -> Vec<Entry<'a>> {
+pub(super) fn split<'a>(body: &[Token<'a>], among_tuples: bool) -> Vec<Entry<'a>> {
     // A lone group is one entry if it looks like a tuple, as `<1, 2>` and `(1, add)` do, and holds
     // no further groups. Otherwise its content is the list of entries.
     let content: Vec<_> = body.iter().filter(|token| !token.is_separator()).collect();
@@ -82,7 +82,7 @@ pub fn split<'a>(body: &[Token<'a>], among_tuples: bool) -> Vec<Entry<'a>> {
 }
 
 /// Reads a body such as `1,1 3,2` as pairs. Returns `None` if it is anything else.
-pub fn comma_pairs<'a>(body: &[Token<'a>]) -> Option<Vec<Entry<'a>>> {
+pub(super) fn comma_pairs<'a>(body: &[Token<'a>]) -> Option<Vec<Entry<'a>>> {
     let is_padding =
         |token: &Token| token.is(Kind::Cell) || token.is(Kind::Semicolon) || is_blank(token.text);
     let last = body.iter().rposition(|token| !token.is_separator() && !is_padding(token));

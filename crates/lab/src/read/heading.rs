@@ -19,7 +19,7 @@ const INDEX_WORDS: [&str; 8] =
 const TOTAL_WORDS: [&str; 6] = ["total", "totals", "sum", "count", "copies", "majority"];
 
 /// Removes the headings from the rows, and returns the first index that they give.
-pub fn take(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<u64>, ReadError> {
+pub(super) fn take(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<u64>, ReadError> {
     // A table with a column for each server is first turned into one with a row for each.
     let has_heading = match transpose(rows) {
         Some(has_heading) => has_heading,
@@ -47,7 +47,10 @@ pub fn take(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<u64>, Re
 
 /// Removes a last row such as `Total`, if so chosen, and returns its text. If such a row follows
 /// rows with names like `S1`, nothing is asked here, and `servers` refuses it as not being a log.
-pub fn take_footer(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<String>, ReadError> {
+pub(super) fn take_footer(
+    rows: &mut Vec<Row>,
+    choices: &[Notation],
+) -> Result<Option<String>, ReadError> {
     let [others @ .., last] = &rows[..] else { return Ok(None) };
     let text = quote(&token::join(&last.tokens));
     if choices.contains(&Notation::Footer) {

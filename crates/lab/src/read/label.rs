@@ -8,7 +8,8 @@ use super::token::{self, Kind, Token};
 use crate::layout::key;
 
 /// The words that a number turns into a server's name.
-pub const SERVER_WORDS: [&str; 6] = ["server", "node", "peer", "replica", "process", "member"];
+pub(super) const SERVER_WORDS: [&str; 6] =
+    ["server", "node", "peer", "replica", "process", "member"];
 
 /// The words in a label that are no part of the name, as in `log of S1`.
 const FILLERS: [&str; 7] = ["of", "for", "in", "at", "the", "has", "followers"];
@@ -17,7 +18,7 @@ const FILLERS: [&str; 7] = ["of", "for", "in", "at", "the", "has", "followers"];
 const LABEL_MAX: usize = 8;
 
 #[derive(Default)]
-pub struct Label {
+pub(super) struct Label {
     /// The name, which is empty for a label such as `log:`.
     pub name: String,
     pub notes: Notes,
@@ -26,7 +27,7 @@ pub struct Label {
 }
 
 /// Returns a row's label, if it has one, and the tokens after it.
-pub fn split<'a, 'b>(tokens: &'b [Token<'a>]) -> (Option<Label>, &'b [Token<'a>]) {
+pub(super) fn split<'a, 'b>(tokens: &'b [Token<'a>]) -> (Option<Label>, &'b [Token<'a>]) {
     // Skip the indentation and a list's bullet.
     let indent = tokens.iter().take_while(|token| token.is_separator()).count();
     let mut row = &tokens[indent..];
@@ -46,12 +47,12 @@ pub fn split<'a, 'b>(tokens: &'b [Token<'a>]) -> (Option<Label>, &'b [Token<'a>]
 
 /// Whether a text is a single letter from a to i, one for each possible server, such as `a`, `a)`
 /// or `(a)`.
-pub fn is_letter(text: &str) -> bool {
+pub(super) fn is_letter(text: &str) -> bool {
     matches!(key(text).as_bytes(), [b'a'..=b'i'])
 }
 
 /// Whether a text can only be a server's name, such as `S1`, `Node 2`, `(a)` or `old leader`.
-pub fn is_server_name(text: &str) -> bool {
+pub(super) fn is_server_name(text: &str) -> bool {
     let name = key(text);
     let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let is_numbered = stem.len() < name.len()
@@ -65,7 +66,7 @@ pub fn is_server_name(text: &str) -> bool {
 
 /// Whether two names follow one scheme, as `S1` and `S2` do, or `(a)` and `(b)`. A role fits any
 /// name after it.
-pub fn is_same_scheme(first: &str, other: &str) -> bool {
+pub(super) fn is_same_scheme(first: &str, other: &str) -> bool {
     let stem = |name| key(name).trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
     let has_role = |name| ROLES.iter().any(|role| key(name).contains(role));
     match (is_server_name(first), is_server_name(other)) {

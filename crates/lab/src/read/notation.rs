@@ -12,7 +12,7 @@ use crate::parse::quote;
 /// The highest term that `1:5 2:7` is taken to have. Higher numbers may well be commands.
 const LIKELY_TERM_MAX: u64 = 20;
 
-pub struct Terms<'a> {
+pub(super) struct Terms<'a> {
     pub rows: Vec<Vec<&'a str>>,
     /// The command of each entry, or an empty one.
     pub commands: Vec<Vec<String>>,
@@ -23,7 +23,7 @@ pub struct Terms<'a> {
 type Rows<'a> = Vec<Vec<Entry<'a>>>;
 
 /// Reads the terms of all logs. `heading` is the first index of the table's heading, if any.
-pub fn read<'a>(
+pub(super) fn read<'a>(
     bodies: &[&[Token<'a>]],
     heading: Option<u64>,
     choices: &[Notation],

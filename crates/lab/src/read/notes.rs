@@ -11,10 +11,10 @@ use crate::parse::{is_blank, quote};
 use crate::parse_term;
 use raftbank_raft::base::Term;
 
-pub const ROLES: [&str; 3] = ["leader", "follower", "candidate"];
+pub(super) const ROLES: [&str; 3] = ["leader", "follower", "candidate"];
 
 /// The words that announce the entries, as in `log=[1, 2]`.
-pub const LOG_WORDS: [&str; 4] = ["log", "logs", "entries", "terms"];
+pub(super) const LOG_WORDS: [&str; 4] = ["log", "logs", "entries", "terms"];
 
 /// The keys that show a bracket to be an entry and not a note, as `index` does in
 /// `(term=1, index=2)`.
@@ -42,7 +42,7 @@ const UNUSED_KEYS: [&str; 10] = [
 ];
 
 #[derive(Clone, Debug, Default)]
-pub struct Notes {
+pub(super) struct Notes {
     pub is_leader: bool,
     pub is_down: bool,
     pub current_term: Option<Term>,
@@ -52,21 +52,21 @@ pub struct Notes {
 }
 
 /// Whether a text names a variable that is always a note. `term` may also head a row of terms.
-pub fn is_note_key(text: &str) -> bool {
+pub(super) fn is_note_key(text: &str) -> bool {
     let key = key(text);
     key != "term" && [&TERM_KEYS[..], &SIZE_KEYS, &UNUSED_KEYS].concat().contains(&key.as_str())
 }
 
 /// Whether a text names a variable of a server, such as `log`. Such a text cannot be a server's
 /// name.
-pub fn is_key(text: &str) -> bool {
+pub(super) fn is_key(text: &str) -> bool {
     is_note_key(text) || LOG_WORDS.contains(&key(text).as_str())
 }
 
 impl Notes {
     /// Moves the notes among some tokens into `self`, and returns the other tokens. With
     /// `term_is_note`, `term 5` gives the current term; otherwise it is an entry.
-    pub fn take<'a>(&mut self, tokens: &[Token<'a>], term_is_note: bool) -> Vec<Token<'a>> {
+    pub(super) fn take<'a>(&mut self, tokens: &[Token<'a>], term_is_note: bool) -> Vec<Token<'a>> {
         let mut kept = Vec::<Token>::new();
         let mut rest = tokens;
         while let [token, after @ ..] = rest {
@@ -95,7 +95,7 @@ impl Notes {
     }
 
     /// Reads tokens that are all notes.
-    pub fn read(&mut self, tokens: &[Token]) {
+    pub(super) fn read(&mut self, tokens: &[Token]) {
         // `take` calls this function again for a comment or a remark. To bound that recursion,
         // nested comments and parentheses are dropped with their content. The arrow `<--`, which
         // only announces a note, is dropped too, and any other left arrow separates two notes.
@@ -115,7 +115,7 @@ impl Notes {
         }
     }
 
-    pub fn merge(&mut self, other: Self) {
+    pub(super) fn merge(&mut self, other: Self) {
         self.is_leader |= other.is_leader;
         self.is_down |= other.is_down;
         self.current_term = self.current_term.or(other.current_term);
@@ -162,7 +162,7 @@ fn is_state(token: &Token) -> bool {
 }
 
 /// Returns the variable of a row that has a value for each server, such as `commitIndex: 2 1 1`.
-pub fn listed_variable(row: &[Token]) -> Option<String> {
+pub(super) fn listed_variable(row: &[Token]) -> Option<String> {
     let name = row.iter().take_while(|token| token.is_text() && !is_value(token)).count();
     let mark = row.get(name).filter(|token| token.text == ":" || token.is_separator());
     let values = &row[name + usize::from(mark.is_some())..];

@@ -10,7 +10,7 @@ use raftbank_text::count;
 
 /// A line of a text, or a part of a line that holds several logs.
 #[derive(Clone, Debug)]
-pub struct Row<'a> {
+pub(super) struct Row<'a> {
     /// The row's number in error messages, from 1.
     pub number: usize,
     pub tokens: Vec<Token<'a>>,
@@ -21,12 +21,12 @@ pub struct Row<'a> {
 }
 
 impl<'a> Row<'a> {
-    pub fn new(number: usize, tokens: Vec<Token<'a>>) -> Self {
+    pub(super) fn new(number: usize, tokens: Vec<Token<'a>>) -> Self {
         Self { number, tokens, is_above_rule: false, is_separate: false }
     }
 
     /// Splits the row at the strongest kind of separator that it has.
-    pub fn cells(&self) -> Vec<&[Token<'a>]> {
+    pub(super) fn cells(&self) -> Vec<&[Token<'a>]> {
         let is_used = |kind: &Kind| self.tokens.iter().any(|token| token.is(*kind));
         let separator = [Kind::Cell, Kind::Semicolon].into_iter().find(is_used);
         self.tokens.split(|token| token.is(separator.unwrap_or(Kind::Comma))).collect()
@@ -35,7 +35,7 @@ impl<'a> Row<'a> {
 
 /// Splits a text into rows. Drops empty lines and the rules of a table, and splits a line that
 /// holds several logs.
-pub fn of_text<'a>(text: &'a str, choices: &[Notation]) -> Result<Vec<Row<'a>>, ReadError> {
+pub(super) fn of_text<'a>(text: &'a str, choices: &[Notation]) -> Result<Vec<Row<'a>>, ReadError> {
     // A lone `\r` also ends a line, so `\r\n` would count twice.
     let is_crlf = |token: &Token| token.text == "\r" && text.contains("\r\n");
     let tokens: Vec<_> = token::split(text).into_iter().filter(|token| !is_crlf(token)).collect();
@@ -63,7 +63,7 @@ pub fn of_text<'a>(text: &'a str, choices: &[Notation]) -> Result<Vec<Row<'a>>, 
 }
 
 /// Makes rows of texts that were given one by one. An empty text becomes `-`, an empty log.
-pub fn of_list<'a>(texts: &[&'a str]) -> Vec<Row<'a>> {
+pub(super) fn of_list<'a>(texts: &[&'a str]) -> Vec<Row<'a>> {
     let parts = |text| match token::split_one_line(text).as_slice() {
         [] => vec![vec![Token::new(Kind::Word, "-")]],
         tokens => split_at_names(without_border(tokens)),
@@ -74,7 +74,7 @@ pub fn of_list<'a>(texts: &[&'a str]) -> Vec<Row<'a>> {
 }
 
 /// Removes the rows that are only a comment, and returns their text.
-pub fn take_comments(rows: &mut Vec<Row>) -> Vec<String> {
+pub(super) fn take_comments(rows: &mut Vec<Row>) -> Vec<String> {
     let is_comment =
         |row: &mut Row| row.tokens.first().is_some_and(|first| first.is(Kind::Comment));
     rows.extract_if(.., is_comment).map(|row| token::join(&row.tokens)).collect()

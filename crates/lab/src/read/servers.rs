@@ -19,7 +19,7 @@ use raftbank_raft::base::ServerId;
 const COMMAND_ROWS: [&str; 8] =
     ["command", "commands", "cmd", "op", "ops", "operation", "value", "values"];
 
-pub struct Server<'a> {
+pub(super) struct Server<'a> {
     /// The typed name, or an empty one.
     name: String,
     pub notes: Notes,
@@ -33,7 +33,7 @@ pub struct Server<'a> {
 }
 
 /// Returns the servers, and the notes that come before the first one.
-pub fn collect<'a>(
+pub(super) fn collect<'a>(
     rows: Vec<Row<'a>>,
     choices: &[Notation],
 ) -> Result<(Vec<Server<'a>>, Notes), ReadError> {
@@ -124,7 +124,7 @@ fn is_log(servers: &[Server], at: usize) -> bool {
 }
 
 /// Returns the names. Numbers a role that several rows use, as in `follower 2`.
-pub fn names(servers: &[Server]) -> Result<Vec<String>, ReadError> {
+pub(super) fn names(servers: &[Server]) -> Result<Vec<String>, ReadError> {
     let name = |(at, server): (usize, &Server)| {
         let uses = |servers: &[Server]| {
             servers.iter().filter(|other| key(&other.name) == key(&server.name)).count()
@@ -141,7 +141,7 @@ pub fn names(servers: &[Server]) -> Result<Vec<String>, ReadError> {
 }
 
 /// Returns the facts in the notes. Of several leaders, it takes the one with the highest term.
-pub fn givens(servers: &[Server]) -> Givens {
+pub(super) fn givens(servers: &[Server]) -> Givens {
     let all = || ServerId::first(u8::MAX).zip(servers.iter().map(|server| &server.notes));
     let leaders: Vec<_> = all().filter(|(_, notes)| notes.is_leader).collect();
     let highest = leaders.iter().map(|(_, notes)| notes.current_term).max();

@@ -16,7 +16,7 @@ const BRACKETS: [(char, char); 7] =
 const DEPTH_MAX: usize = 6;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(super) enum Kind {
     Word,
     /// Text in brackets or quotes.
     Group,
@@ -31,7 +31,7 @@ pub enum Kind {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Token<'a> {
+pub(super) struct Token<'a> {
     pub kind: Kind,
     pub text: &'a str,
     /// Whether the token directly follows the previous one, without a space.
@@ -40,42 +40,42 @@ pub struct Token<'a> {
 
 impl<'a> Token<'a> {
     /// Makes a token that the text does not contain.
-    pub fn new(kind: Kind, text: &'a str) -> Self {
+    pub(super) fn new(kind: Kind, text: &'a str) -> Self {
         Self { kind, text, is_attached: false }
     }
 
-    pub fn is(&self, kind: Kind) -> bool {
+    pub(super) fn is(&self, kind: Kind) -> bool {
         self.kind == kind
     }
 
-    pub fn is_separator(&self) -> bool {
+    pub(super) fn is_separator(&self) -> bool {
         matches!(self.kind, Kind::Comma | Kind::Semicolon | Kind::Cell)
     }
 
     /// Whether this is a group that opens with one of these brackets.
-    pub fn opens_with(&self, brackets: &str) -> bool {
+    pub(super) fn opens_with(&self, brackets: &str) -> bool {
         self.is(Kind::Group) && self.text.starts_with(|letter| brackets.contains(letter))
     }
 
     /// Whether this is a word such as `3` or `t3`.
-    pub fn is_number(&self) -> bool {
+    pub(super) fn is_number(&self) -> bool {
         self.is(Kind::Word) && is_number(self.text)
     }
 
     /// Whether this is a word that begins with a letter, and is neither a term nor `empty`.
-    pub fn is_text(&self) -> bool {
+    pub(super) fn is_text(&self) -> bool {
         let begins_as_term = self.text.trim_start_matches(['t', 'T']).starts_with(char::is_numeric);
         let is_word = self.is(Kind::Word) && self.text.starts_with(char::is_alphabetic);
         is_word && !begins_as_term && !is_blank(self.text)
     }
 
     /// Whether this is one of these words, which are given in lowercase and without punctuation.
-    pub fn is_one_of(&self, words: &[&str]) -> bool {
+    pub(super) fn is_one_of(&self, words: &[&str]) -> bool {
         self.is(Kind::Word) && words.contains(&key(self.text).as_str())
     }
 
     /// Returns the tokens inside a group or a comment.
-    pub fn inner(&self) -> Vec<Self> {
+    pub(super) fn inner(&self) -> Vec<Self> {
         let mut letters = self.text.chars();
         let text = match self.kind {
             Kind::Comment => self.text.trim_start_matches(['#', '/']),
@@ -85,18 +85,18 @@ impl<'a> Token<'a> {
     }
 }
 
-pub fn is_number(word: &str) -> bool {
+pub(super) fn is_number(word: &str) -> bool {
     let digits = word.strip_prefix(['t', 'T']).unwrap_or(word);
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Returns the value of `3` or `t3`.
-pub fn value(word: &str) -> Option<u64> {
+pub(super) fn value(word: &str) -> Option<u64> {
     if is_number(word) { word.trim_start_matches(['t', 'T']).parse().ok() } else { None }
 }
 
 /// Writes tokens as text again, for a message.
-pub fn join(tokens: &[Token]) -> String {
+pub(super) fn join(tokens: &[Token]) -> String {
     let spaced =
         |token: &Token| format!("{}{}", if token.is_attached { "" } else { " " }, token.text);
     tokens.iter().map(spaced).collect::<String>().trim().to_owned()
@@ -104,7 +104,7 @@ pub fn join(tokens: &[Token]) -> String {
 
 /// Splits a text into tokens. Drops Markdown's emphasis, unmatched brackets, and the quotes around
 /// a single word or nothing.
-pub fn split(text: &str) -> Vec<Token<'_>> {
+pub(super) fn split(text: &str) -> Vec<Token<'_>> {
     let mut tokens = Vec::new();
     let mut rest = text;
     let mut is_attached = false;
@@ -122,7 +122,7 @@ pub fn split(text: &str) -> Vec<Token<'_>> {
 }
 
 /// Like [`split`], but drops the line breaks.
-pub fn split_one_line(text: &str) -> Vec<Token<'_>> {
+pub(super) fn split_one_line(text: &str) -> Vec<Token<'_>> {
     split(text).into_iter().filter(|token| !token.is(Kind::Newline)).collect()
 }
 

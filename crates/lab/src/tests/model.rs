@@ -4,31 +4,31 @@ use crate::{Logs, Round};
 use raftbank_raft::base::Term;
 use std::collections::BTreeSet;
 
-pub type Log = Vec<u8>;
+pub(super) type Log = Vec<u8>;
 
 /// All servers' logs, sorted because servers are interchangeable.
-pub type State = Vec<Log>;
+pub(super) type State = Vec<Log>;
 
-pub fn to_logs(state: &[Log]) -> Logs {
+pub(super) fn to_logs(state: &[Log]) -> Logs {
     Logs::new(
         state.iter().map(|log| log.iter().map(|term| Term((*term).into())).collect()).collect(),
     )
 }
 
-pub fn to_state(logs: &Logs) -> Vec<Log> {
+pub(super) fn to_state(logs: &Logs) -> Vec<Log> {
     logs.terms.iter().map(|log| log.iter().map(|term| term.0 as u8).collect()).collect()
 }
 
-pub fn grants(voter: &Log, candidate: &Log) -> bool {
+pub(super) fn grants(voter: &Log, candidate: &Log) -> bool {
     (candidate.last(), candidate.len()) >= (voter.last(), voter.len())
 }
 
-pub fn wins(state: &[Log], candidate: &Log) -> bool {
+pub(super) fn wins(state: &[Log], candidate: &Log) -> bool {
     state.iter().filter(|voter| grants(voter, candidate)).count() * 2 > state.len()
 }
 
 /// Applies steps 3 and 4 of the AppendEntries receiver rules.
-pub fn receive(own: &Log, entries: &[u8]) -> Log {
+pub(super) fn receive(own: &Log, entries: &[u8]) -> Log {
     let mut log = own.clone();
     for (position, term) in entries.iter().enumerate() {
         if log.get(position) != Some(term) {
@@ -41,7 +41,7 @@ pub fn receive(own: &Log, entries: &[u8]) -> Log {
 
 /// Returns every state after one more term, with or without a leader, in which no log is longer
 /// than `longest`.
-pub fn next_term(states: &BTreeSet<State>, term: u8, longest: usize) -> BTreeSet<State> {
+pub(super) fn next_term(states: &BTreeSet<State>, term: u8, longest: usize) -> BTreeSet<State> {
     let mut next = states.clone();
     for state in states {
         let is_new = |position: &usize| *position == 0 || state[*position] != state[*position - 1];
@@ -72,7 +72,7 @@ pub fn next_term(states: &BTreeSet<State>, term: u8, longest: usize) -> BTreeSet
 }
 
 /// Returns every combination of logs with non-decreasing terms, whether it can occur or not.
-pub fn all_states(servers: usize, terms: u8, longest: usize) -> Vec<State> {
+pub(super) fn all_states(servers: usize, terms: u8, longest: usize) -> Vec<State> {
     let mut logs = vec![Log::new()];
     for term in 1..=terms {
         let longer = |log: Log| (log.len()..=longest).map(move |end| (log.clone(), end));
@@ -90,7 +90,7 @@ pub fn all_states(servers: usize, terms: u8, longest: usize) -> Vec<State> {
 }
 
 /// Replays rounds, checking that they follow Raft's rules, and returns the resulting logs.
-pub fn replay(from: &Logs, rounds: &[Round]) -> Logs {
+pub(super) fn replay(from: &Logs, rounds: &[Round]) -> Logs {
     let (mut state, mut term) = (to_state(from), from.highest_term());
     let position = |server: raftbank_raft::base::ServerId| usize::from(server.number()) - 1;
     for round in rounds {

@@ -236,7 +236,7 @@ pub(super) struct Stragglers {
 
 impl Stragglers {
     /// Marks as stragglers the events that fit an earlier test but not this run.
-    pub fn mark(&mut self, part: &[u32], records: &mut Records, section: &Section) {
+    pub(super) fn mark(&mut self, part: &[u32], records: &mut Records, section: &Section) {
         if !section.follows_test {
             (self.terms, self.led) = Default::default();
         }
@@ -301,7 +301,7 @@ impl Stragglers {
         }
     }
 
-    pub fn notice(&self) -> Option<String> {
+    pub(super) fn notice(&self) -> Option<String> {
         let lines = match self.count {
             0 => return None,
             1 => "1 event was left out, because it seems".to_owned(),

@@ -196,7 +196,7 @@ pub(super) struct Naming {
 }
 
 impl Naming {
-    pub fn of_group(&self, group: usize) -> Option<Vec<String>> {
+    pub(super) fn of_group(&self, group: usize) -> Option<Vec<String>> {
         Some(self.by_group.as_ref()?[group].clone())
     }
 }

@@ -6,7 +6,7 @@ use crate::property::{Need, Property};
 
 /// The kinds of lines seen so far.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Coverage {
+pub(super) struct Coverage {
     /// A bit for each [`Need`].
     needs: u16,
     /// A bit for each server that has stored something.
@@ -21,7 +21,7 @@ pub struct Coverage {
 
 impl Coverage {
     /// Records the kind of line that an event represents.
-    pub fn observe(&mut self, event: &Event, context: &Context) {
+    pub(super) fn observe(&mut self, event: &Event, context: &Context) {
         if let Some(Detail::LogEnd(_)) = context.detail {
             self.has_voters_end |= matches!(event.what, EventKind::Sent(_));
             self.has_leaders_end |= matches!(event.what, EventKind::Lead { .. });
@@ -60,7 +60,7 @@ impl Coverage {
     }
 
     /// Returns the kinds of lines that the log lacks to check an invariant.
-    pub fn missing(self, property: Property) -> Vec<Need> {
+    pub(super) fn missing(self, property: Property) -> Vec<Need> {
         // Comparing logs takes the entries of two servers, unless the cluster has only one.
         let stores = self.storers.count_ones() as usize >= self.servers.clamp(1, 2);
         let has = |need: Need| self.needs & 1 << need as u16 != 0;

@@ -82,7 +82,7 @@ impl Elections {
 
     /// Returns the lines of second votes that produced two leaders. The two-leaders finding already
     /// covers them.
-    pub fn explained_votes(&self) -> BTreeSet<u32> {
+    pub(super) fn explained_votes(&self) -> BTreeSet<u32> {
         let mut lines = BTreeSet::new();
         for (term, double_votes) in &self.double_votes {
             for double_vote in double_votes {

@@ -29,7 +29,7 @@ struct FirstSeen {
 }
 
 impl Entries {
-    pub fn holders(&self, index: u64, term: u32) -> Servers {
+    pub(super) fn holders(&self, index: u64, term: u32) -> Servers {
         self.0.get(&(index, term)).map(|first| first.holders).unwrap_or_default()
     }
 }

@@ -106,7 +106,7 @@ enum Basis {
 
 impl Checkers {
     /// Finishes the previous run and starts `run` with fresh state.
-    pub fn begin_run(&mut self, log: &Log, run: &log::Run) {
+    pub(crate) fn begin_run(&mut self, log: &Log, run: &log::Run) {
         self.end_run();
         let events = &log.events[run.events.clone()];
         let contexts = &log.contexts[run.events.clone()];
@@ -137,7 +137,7 @@ impl Checkers {
     }
 
     /// Checks the run's next event.
-    pub fn step(&mut self, log: &Log) {
+    pub(crate) fn step(&mut self, log: &Log) {
         let position = self.run.prescan.order[self.run.checked] as usize;
         self.run.checked += 1;
         self.observe(log, position);
@@ -241,7 +241,9 @@ impl Checkers {
     }
 
     /// Returns the findings and the suspicions in time order, and the verdict on each invariant.
-    pub fn finish(mut self) -> (Vec<Finding>, Vec<Suspicion>, [Verdict; Property::ALL.len()]) {
+    pub(crate) fn finish(
+        mut self,
+    ) -> (Vec<Finding>, Vec<Suspicion>, [Verdict; Property::ALL.len()]) {
         self.end_run();
         self.findings.sort_by_key(|finding| (finding.at_us, finding.line));
         self.suspicions.sort_by_key(|suspicion| (suspicion.finding.at_us, suspicion.finding.line));

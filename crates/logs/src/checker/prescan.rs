@@ -51,7 +51,7 @@ pub(super) struct NextTerm {
 }
 
 impl Prescan {
-    pub fn of(events: &[Event], contexts: &[Context]) -> Self {
+    pub(super) fn of(events: &[Event], contexts: &[Context]) -> Self {
         let mut prescan = Self::default();
         let mut terms = [0; MAX_SERVERS];
         let mut keys = Vec::with_capacity(events.len());

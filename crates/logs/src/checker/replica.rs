@@ -22,14 +22,14 @@ pub enum Role {
 
 /// A value, and the line that gave it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Logged<T> {
+pub(crate) struct Logged<T> {
     pub value: T,
     pub line: u32,
 }
 
 /// An entry that a server reported storing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StoredEntry {
+pub(crate) struct StoredEntry {
     pub term: u32,
     pub value: Option<Value>,
     pub line: u32,
@@ -37,7 +37,7 @@ pub struct StoredEntry {
 
 /// One server's state according to its own lines.
 #[derive(Clone, Debug, Default)]
-pub struct Replica {
+pub(crate) struct Replica {
     pub role: Role,
     /// The latest term that the server entered since it last started.
     pub term: Logged<u32>,
@@ -78,14 +78,14 @@ pub struct Replica {
 
 /// A range of lost entries, and the line that shows the loss.
 #[derive(Clone, Copy, Debug)]
-pub struct LostEntries {
+pub(crate) struct LostEntries {
     pub from: u64,
     pub until: u64,
     pub line: u32,
 }
 
 impl LostEntries {
-    pub fn has(&self, index: u64) -> bool {
+    pub(crate) fn has(&self, index: u64) -> bool {
         (self.from..=self.until).contains(&index)
     }
 }
@@ -95,7 +95,7 @@ impl LostEntries {
 /// The server has every entry that it reports. It may have others too, which came from a snapshot
 /// or were never printed.
 #[derive(Clone, Debug, Default)]
-pub struct KnownLog {
+pub(crate) struct KnownLog {
     /// The index before the first known entry.
     base: u64,
     entries: VecDeque<StoredEntry>,
@@ -109,52 +109,52 @@ pub struct KnownLog {
 
 impl KnownLog {
     /// Returns the index of the last known entry.
-    pub fn last_index(&self) -> u64 {
+    pub(crate) fn last_index(&self) -> u64 {
         self.base + self.entries.len() as u64
     }
 
     /// Whether any entry is known.
-    pub fn has_entries(&self) -> bool {
+    pub(crate) fn has_entries(&self) -> bool {
         !self.entries.is_empty()
     }
 
-    pub fn get(&self, index: u64) -> Option<&StoredEntry> {
+    pub(crate) fn get(&self, index: u64) -> Option<&StoredEntry> {
         let offset = index.checked_sub(self.base + 1)?;
         self.entries.get(usize::try_from(offset).ok()?)
     }
 
     /// Whether the log is known to have this entry. Index 0 stands for an empty prefix, which every
     /// log has.
-    pub fn contains(&self, Position { term, index }: Position) -> bool {
+    pub(crate) fn contains(&self, Position { term, index }: Position) -> bool {
         index == 0 || self.get(index).is_some_and(|entry| entry.term == term)
     }
 
     /// Whether the log certainly has no entry at `index`.
-    pub fn lacks(&self, index: u64) -> bool {
+    pub(crate) fn lacks(&self, index: u64) -> bool {
         (self.has_known_end || self.last_index() > 0)
             && index > self.last_index().max(self.min_last_index)
     }
 
     /// Returns the last entry that the server has sent, acknowledged or committed.
-    pub fn last_used(&self) -> Position {
+    pub(crate) fn last_used(&self) -> Position {
         let index = self.min_last_index;
         self.get(index).map(|entry| Position { term: entry.term, index }).unwrap_or_default()
     }
 
     /// Records that the log reaches at least `index`.
-    pub fn note_index(&mut self, index: u64) {
+    pub(crate) fn note_index(&mut self, index: u64) {
         self.min_last_index = self.min_last_index.max(index);
     }
 
     /// Returns the last entry with a term below `term`, searching at most `steps` entries back.
-    pub fn last_before(&self, term: u32, steps: usize) -> Option<Position> {
+    pub(crate) fn last_before(&self, term: u32, steps: usize) -> Option<Position> {
         let offset = self.entries.iter().rev().take(steps).position(|entry| entry.term < term)?;
         let index = self.last_index() - offset as u64;
         self.get(index).map(|entry| Position { term: entry.term, index })
     }
 
     /// Stores an entry at `index`, discarding the entries from there on.
-    pub fn put(&mut self, index: u64, entry: StoredEntry) {
+    pub(crate) fn put(&mut self, index: u64, entry: StoredEntry) {
         let last = self.last_index();
         let is_below = index <= self.base;
         let is_beyond = index > last + 1;
@@ -173,7 +173,7 @@ impl KnownLog {
     }
 
     /// Removes everything from an index on.
-    pub fn truncate(&mut self, from: u64) {
+    pub(crate) fn truncate(&mut self, from: u64) {
         let kept = from.saturating_sub(self.base + 1);
         self.entries.truncate(usize::try_from(kept).unwrap_or(usize::MAX));
         self.min_last_index = self.min_last_index.min(from.saturating_sub(1));
@@ -182,7 +182,7 @@ impl KnownLog {
     /// Installs a snapshot that ends at this entry. It replaces the whole log unless the log
     /// contains that entry (Raft paper, §7). If `term` is unknown (0), so are the later entries.
     /// Returns whether the log changed.
-    pub fn install(&mut self, index: u64, term: u32) -> bool {
+    pub(crate) fn install(&mut self, index: u64, term: u32) -> bool {
         if term > 0 && self.get(index).is_some_and(|entry| entry.term == term) {
             return false;
         }
@@ -194,14 +194,14 @@ impl KnownLog {
     }
 
     /// Returns the index before the first known entry.
-    pub fn base(&self) -> u64 {
+    pub(crate) fn base(&self) -> u64 {
         self.base
     }
 }
 
 impl Replica {
     /// Records that `line` discards the entries from `from` on.
-    pub fn drop_from(&mut self, from: u64, line: u32) {
+    pub(crate) fn drop_from(&mut self, from: u64, line: u32) {
         if from <= self.acknowledged {
             self.dropped = Some(LostEntries { from, until: self.acknowledged, line });
         }
@@ -209,20 +209,20 @@ impl Replica {
     }
 
     /// Invalidates what was established about the entries from `from` on.
-    pub fn changed(&mut self, from: u64) {
+    pub(crate) fn changed(&mut self, from: u64) {
         let kept = from.saturating_sub(1);
         self.claimed = self.claimed.min(kept);
         self.agreed = self.agreed.min(kept);
         self.acknowledged = self.acknowledged.min(kept);
     }
 
-    pub fn is_newly_restarted(&self, event: &Event, span_us: u64) -> bool {
+    pub(crate) fn is_newly_restarted(&self, event: &Event, span_us: u64) -> bool {
         self.restarted.is_some_and(|(at_us, _)| event.at_us.saturating_sub(at_us) < span_us)
     }
 
     /// Restores the log after a restart, to end at `last`. If `last` is absent or does not match
     /// the known log, the server is assumed to have its acknowledged entries, and perhaps more.
-    pub fn restore(&mut self, last: Option<Position>, line: u32) {
+    pub(crate) fn restore(&mut self, last: Option<Position>, line: u32) {
         self.log.has_known_end |= last.is_some();
         let before = self.log.last_index();
         let end = match last {

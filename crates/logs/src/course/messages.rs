@@ -198,7 +198,7 @@ impl Rule {
     }
 
     /// Fills in the template from a message that matches the rule.
-    pub fn describe(&self, message: &str) -> String {
+    pub(crate) fn describe(&self, message: &str) -> String {
         let groups = self.pattern.captures(message.as_bytes());
         let group = |part: &str| {
             let group = groups.as_ref()?.get(part.parse().ok()?)?;

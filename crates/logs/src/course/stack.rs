@@ -92,12 +92,12 @@ fn location(text: &str) -> Option<(&str, u32)> {
 
 impl Stack {
     /// Returns the frames in the student's files, or those in the course's if there are none.
-    pub fn own_frames(&self) -> impl Iterator<Item = &Frame> {
+    pub(super) fn own_frames(&self) -> impl Iterator<Item = &Frame> {
         let has_students = self.students_frame().is_some();
         self.frames.iter().filter(move |frame| frame.is_students || !has_students)
     }
 
-    pub fn students_frame(&self) -> Option<&Frame> {
+    pub(super) fn students_frame(&self) -> Option<&Frame> {
         self.frames.iter().find(|frame| frame.is_students)
     }
 }

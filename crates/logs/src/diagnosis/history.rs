@@ -51,11 +51,11 @@ pub(super) struct Size {
 }
 
 impl Size {
-    pub fn of(voters: usize) -> Self {
+    pub(super) fn of(voters: usize) -> Self {
         Self { quorum: voters / 2 + 1, blocking: voters - voters / 2 }
     }
 
-    pub fn voters(self) -> usize {
+    pub(super) fn voters(self) -> usize {
         self.quorum + self.blocking - 1
     }
 }
@@ -224,27 +224,27 @@ pub(super) struct Member {
 }
 
 impl History {
-    pub fn member(&self, server: Server) -> &Member {
+    pub(super) fn member(&self, server: Server) -> &Member {
         &self.members[server.index()]
     }
 
     /// Whether `server` must be a second name for one of `speakers`, the servers that printed
     /// lines, because these already include all voters. HashiCorp's Raft names a server by ID or by
     /// address.
-    pub fn is_alias(&self, server: Server, speakers: Servers) -> bool {
+    pub(super) fn is_alias(&self, server: Server, speakers: Servers) -> bool {
         self.format == Format::HashiCorp
             && !speakers.contains(server)
             && self.size.is_some_and(|size| speakers.len() >= size.voters().max(2))
     }
 
-    pub fn answers_to<'a>(
+    pub(super) fn answers_to<'a>(
         &'a self,
         campaign: &'a Campaign,
     ) -> impl Iterator<Item = &'a Answer> + Clone {
         campaign.answers.iter().map(|answer| &self.answers[*answer])
     }
 
-    pub fn warnings_of(
+    pub(super) fn warnings_of(
         &self,
         kind: WarningKind,
     ) -> impl DoubleEndedIterator<Item = &Warning> + Clone {
@@ -252,7 +252,7 @@ impl History {
     }
 
     /// Returns the warnings between two events.
-    pub fn warnings_in(&self, from: usize, until: usize) -> &[Warning] {
+    pub(super) fn warnings_in(&self, from: usize, until: usize) -> &[Warning] {
         let position = |event| self.warnings.partition_point(|warning| warning.event < event);
         &self.warnings[position(from)..position(until.max(from))]
     }
@@ -260,19 +260,19 @@ impl History {
 
 impl Member {
     /// Returns the latest life that had begun by `event`.
-    pub fn life_at(&self, event: usize) -> Option<&Life> {
+    pub(super) fn life_at(&self, event: usize) -> Option<&Life> {
         self.lives[..self.lives.partition_point(|life| life.first() <= event)].last()
     }
 }
 
 impl Leadership {
     /// Whether the log shows the win or the term, and does not merely name the leader.
-    pub fn is_identified(&self) -> bool {
+    pub(super) fn is_identified(&self) -> bool {
         self.has_victory || self.term > 0
     }
 
     /// Returns the followers whose links meet a condition.
-    pub fn followers(&self, is_wanted: impl Fn(Server, &Link) -> bool) -> Servers {
+    pub(super) fn followers(&self, is_wanted: impl Fn(Server, &Link) -> bool) -> Servers {
         let servers = (0..).map(Server).take(self.links.len());
         servers.filter(|server| is_wanted(*server, &self.links[server.index()])).collect()
     }
@@ -280,7 +280,7 @@ impl Leadership {
 
 impl Link {
     /// Counts a request that covers the log up to `index`.
-    pub fn request(&mut self, event: usize, index: u64, is_heartbeat: bool) {
+    pub(super) fn request(&mut self, event: usize, index: u64, is_heartbeat: bool) {
         if is_heartbeat {
             let count = self.lagging.filter(|(_, at)| *at == index).map_or(0, |(count, _)| count);
             self.lagging = (1..self.highest_index).contains(&index).then_some((count + 1, index));
@@ -292,25 +292,25 @@ impl Link {
         self.requests.get_or_insert((event, event)).1 = event;
     }
 
-    pub fn answer(&mut self, event: usize) {
+    pub(super) fn answer(&mut self, event: usize) {
         self.answered += 1;
         self.pending = 0;
         self.answers.get_or_insert((event, event)).1 = event;
     }
 
     /// Returns the events of the last reply and the last request.
-    pub fn last_events(&self) -> impl Iterator<Item = usize> + use<> {
+    pub(super) fn last_events(&self) -> impl Iterator<Item = usize> + use<> {
         self.answers.into_iter().chain(self.requests).map(|(_, last)| last)
     }
 
     /// Returns the number of requests without a reply.
-    pub fn missing(&self) -> u32 {
+    pub(super) fn missing(&self) -> u32 {
         self.sent.saturating_sub(self.answered)
     }
 }
 
 impl Campaign {
-    pub fn new(candidate: Server, term: u32, is_pre_vote: bool, begin: usize) -> Self {
+    pub(super) fn new(candidate: Server, term: u32, is_pre_vote: bool, begin: usize) -> Self {
         Self {
             candidate,
             term,

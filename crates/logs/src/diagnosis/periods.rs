@@ -174,33 +174,33 @@ fn has_supporter(history: &History, leadership: &Leadership, campaigns: &[&Campa
 
 impl<'a> LeaderPeriod<'a> {
     /// Returns the event at which the period's leadership begins.
-    pub fn begin(&self) -> Option<usize> {
+    pub(super) fn begin(&self) -> Option<usize> {
         Some(self.leadership?.begin)
     }
 
     /// Whether `event` comes before the next leadership, or there is none.
-    pub fn is_before_next(&self, event: usize) -> bool {
+    pub(super) fn is_before_next(&self, event: usize) -> bool {
         self.next.is_none_or(|next| event < next.begin)
     }
 
     /// Returns the event at which the next leadership begins.
-    pub fn next_begin(&self) -> Option<usize> {
+    pub(super) fn next_begin(&self) -> Option<usize> {
         Some(self.next?.begin)
     }
 
-    pub fn first_campaign_of(&self, server: Server) -> Option<&'a Campaign> {
+    pub(super) fn first_campaign_of(&self, server: Server) -> Option<&'a Campaign> {
         let is_own = |campaign: &&Campaign| campaign.candidate == server;
         self.challenge.filter(is_own).or_else(|| self.failed.iter().copied().find(is_own))
     }
 
     /// Whether the next leader's term directly follows this one's, so that nobody led in between.
-    pub fn has_consecutive_terms(&self) -> bool {
+    pub(super) fn has_consecutive_terms(&self) -> bool {
         let terms = self.leadership.zip(self.next).map(|(own, next)| (own.term, next.term));
         terms.is_some_and(|(own, next)| own > 0 && next.checked_sub(own) == Some(1))
     }
 
     /// Whether the log skips terms before the next leader, so that others may have led in between.
-    pub fn skips_terms(&self) -> bool {
+    pub(super) fn skips_terms(&self) -> bool {
         let own = self.leadership.map(|leadership| leadership.term);
         let known = self.failed.iter().map(|campaign| campaign.term).chain(own);
         let next = self.next.map_or(0, |next| next.term);

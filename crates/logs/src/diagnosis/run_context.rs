@@ -35,7 +35,7 @@ pub(super) struct RunContext<'a> {
 
 impl<'a> RunContext<'a> {
     /// `has_victories` tells whether any line of the log, in any run, was read as an election win.
-    pub fn new(
+    pub(super) fn new(
         log: &'a Log,
         run: &'a Run,
         history: &'a History,
@@ -84,30 +84,30 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether the format is that of a product, such as etcd, which logs only changes of state.
-    pub fn is_production(&self) -> bool {
+    pub(super) fn is_production(&self) -> bool {
         self.history.format.is_production()
     }
 
     /// Whether the format is free text, in which any kind of line may have gone unrecognised.
-    pub fn is_free_text(&self) -> bool {
+    pub(super) fn is_free_text(&self) -> bool {
         matches!(self.history.format, Format::Prose | Format::Pattern)
     }
 
     /// Returns the test harness's verdict, if there is one.
-    pub fn has_passed(&self) -> Option<bool> {
+    pub(super) fn has_passed(&self) -> Option<bool> {
         self.log.tests()[self.run.test?].passed
     }
 
-    pub fn last_period(&self) -> &'a LeaderPeriod<'a> {
+    pub(super) fn last_period(&self) -> &'a LeaderPeriod<'a> {
         self.leader_periods.last().expect("the period before the first leader always exists")
     }
 
-    pub fn leaderships(&self) -> impl DoubleEndedIterator<Item = &'a Leadership> + Clone {
+    pub(super) fn leaderships(&self) -> impl DoubleEndedIterator<Item = &'a Leadership> + Clone {
         self.leader_periods.iter().filter_map(|period| period.leadership)
     }
 
     /// Returns the leadership that is still in place at the end of the run.
-    pub fn current_leader(&self) -> Option<&'a Leadership> {
+    pub(super) fn current_leader(&self) -> Option<&'a Leadership> {
         let period = self.last_period();
         let leadership = period.leadership?;
         if !self.has_measured_outages() {
@@ -131,45 +131,45 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether this is a production log with timestamps, whose diagnosis starts from its outages.
-    pub fn has_measured_outages(&self) -> bool {
+    pub(super) fn has_measured_outages(&self) -> bool {
         self.is_production() && self.history.shows.times
     }
 
     /// Returns the period of the latest leadership that had begun by `event`.
-    pub fn period_at(&self, event: usize) -> &'a LeaderPeriod<'a> {
+    pub(super) fn period_at(&self, event: usize) -> &'a LeaderPeriod<'a> {
         let has_begun = |period: &LeaderPeriod| period.begin().is_none_or(|begin| begin <= event);
         &self.leader_periods[self.leader_periods[1..].partition_point(has_begun)]
     }
 
     /// Returns the latest leadership that had begun before `event`.
-    pub fn leadership_before(&self, event: usize) -> Option<&'a Leadership> {
+    pub(super) fn leadership_before(&self, event: usize) -> Option<&'a Leadership> {
         self.period_at(event.saturating_sub(1)).leadership
     }
 
-    pub fn detail(&self, event: usize) -> Option<Detail> {
+    pub(super) fn detail(&self, event: usize) -> Option<Detail> {
         self.log.contexts()[event].detail
     }
 
-    pub fn at_us(&self, event: usize) -> u64 {
+    pub(super) fn at_us(&self, event: usize) -> u64 {
         self.log.events[event].at_us
     }
 
-    pub fn range(&self, from: usize, until: usize) -> TimeRange {
+    pub(super) fn range(&self, from: usize, until: usize) -> TimeRange {
         TimeRange { from_us: self.at_us(from), until_us: self.at_us(until), events: [from, until] }
     }
 
-    pub fn whole_run(&self) -> TimeRange {
+    pub(super) fn whole_run(&self) -> TimeRange {
         self.range(self.run.events.start, self.last_event())
     }
 
     /// Returns the servers that are stopped at the end of the run.
-    pub fn stopped(&self) -> Servers {
+    pub(super) fn stopped(&self) -> Servers {
         let is_stopped = |server: &Server| self.history.member(*server).stopped.is_some();
         self.run.speakers.iter().filter(is_stopped).collect()
     }
 
     /// Whether the run ends with an orderly shutdown of all servers, as opposed to an outage.
-    pub fn has_shut_down(&self) -> bool {
+    pub(super) fn has_shut_down(&self) -> bool {
         let stops = self.run.speakers.iter().map(|server| self.history.member(server).stopped);
         let Some(stops) = stops.collect::<Option<Vec<_>>>() else { return false };
         let Some((first, last)) = stops.iter().min().zip(stops.iter().max()) else { return false };
@@ -183,20 +183,20 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether the remaining servers are known not to form a majority without `servers`.
-    pub fn is_blocking(&self, servers: Servers) -> bool {
+    pub(super) fn is_blocking(&self, servers: Servers) -> bool {
         self.history.size.is_some_and(|size| servers.len() >= size.blocking)
     }
 
     /// Whether the log covers `server` at the time of `event`. A server's separate file may simply
     /// end earlier.
-    pub fn is_recorded(&self, server: Server, event: usize) -> bool {
+    pub(super) fn is_recorded(&self, server: Server, event: usize) -> bool {
         let member = self.history.member(server);
         member.last_event.is_some_and(|last| {
             last > event || member.stopped.is_some() || self.is_in_one_file(last, event)
         })
     }
 
-    pub fn is_in_one_file(&self, event: usize, other: usize) -> bool {
+    pub(super) fn is_in_one_file(&self, event: usize, other: usize) -> bool {
         self.file(event).map(|file| &file.lines) == self.file(other).map(|file| &file.lines)
     }
 
@@ -205,54 +205,54 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether the lines were written for this reader, so that their meaning is exact.
-    pub fn has_exact_format(&self) -> bool {
+    pub(super) fn has_exact_format(&self) -> bool {
         matches!(self.history.format, Format::Own | Format::Trace)
     }
 
-    pub fn last_event(&self) -> usize {
+    pub(super) fn last_event(&self) -> usize {
         self.run.events.end - 1
     }
 
-    pub fn elapsed_us(&self, from: usize, until: usize) -> u64 {
+    pub(super) fn elapsed_us(&self, from: usize, until: usize) -> u64 {
         self.at_us(until).saturating_sub(self.at_us(from))
     }
 
     /// Returns the time between two events, if the log has timestamps and they differ.
-    pub fn span(&self, from: usize, until: usize) -> Option<Span> {
+    pub(super) fn span(&self, from: usize, until: usize) -> Option<Span> {
         let elapsed_us = self.elapsed_us(from, until);
         (self.history.shows.times && elapsed_us > 0).then_some(Span(elapsed_us))
     }
 
     /// Formats a duration as ` in 3 s`, or as an empty string if it is unknown.
-    pub fn lasting(&self, preposition: &str, from: usize, until: usize) -> String {
+    pub(super) fn lasting(&self, preposition: &str, from: usize, until: usize) -> String {
         self.span(from, until).map(|span| format!(" {preposition} {span}")).unwrap_or_default()
     }
 
-    pub fn name(&self, server: Server) -> &'a str {
+    pub(super) fn name(&self, server: Server) -> &'a str {
         if self.anonymous == Some(server) { ANONYMOUS } else { self.log.name_in(self.run, server) }
     }
 
-    pub fn speaker(&self, event: usize) -> &'a str {
+    pub(super) fn speaker(&self, event: usize) -> &'a str {
         self.name(self.log.events[event].server)
     }
 
-    pub fn names(&self, servers: Servers) -> String {
+    pub(super) fn names(&self, servers: Servers) -> String {
         short_list(servers.iter().map(|server| self.name(server).to_owned()).collect())
     }
 
     /// Returns "term", or "epoch" for Kafka.
-    pub fn term_word(&self) -> &'static str {
+    pub(super) fn term_word(&self) -> &'static str {
         if self.history.format == Format::Kraft { "epoch" } else { "term" }
     }
 
     /// Formats a term as ` term 4`, to follow a verb, or as an empty string if it is unknown.
-    pub fn term(&self, term: u32) -> String {
+    pub(super) fn term(&self, term: u32) -> String {
         if term == 0 { String::new() } else { format!(" {} {term}", self.term_word()) }
     }
 
     /// Formats terms as `term 4`, `terms 3 and 5` or `terms 7 to 14`. Returns `None` if none is
     /// known.
-    pub fn terms(&self, terms: impl IntoIterator<Item = u32>) -> Option<String> {
+    pub(super) fn terms(&self, terms: impl IntoIterator<Item = u32>) -> Option<String> {
         let mut terms: Vec<_> = terms.into_iter().filter(|term| *term > 0).collect();
         terms.sort_unstable();
         terms.dedup();
@@ -275,12 +275,12 @@ impl<'a> RunContext<'a> {
     }
 
     /// Formats terms as ` in terms 3 and 5`, or as an empty string if none is known.
-    pub fn in_terms(&self, terms: impl IntoIterator<Item = u32>) -> String {
+    pub(super) fn in_terms(&self, terms: impl IntoIterator<Item = u32>) -> String {
         self.terms(terms).map(|terms| format!(" in {terms}")).unwrap_or_default()
     }
 
     /// Returns the verb that describes a stop event, such as "shut down".
-    pub fn stop_verb(&self, event: usize) -> &'static str {
+    pub(super) fn stop_verb(&self, event: usize) -> &'static str {
         match self.detail(event) {
             Some(Detail::Shutdown) => "shut down",
             _ if self.is_error(event) => "stopped with a fatal error",

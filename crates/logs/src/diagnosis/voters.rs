@@ -10,7 +10,7 @@ const ELECTION_MAX_US: u64 = 3 * SECOND_US;
 
 impl RunContext<'_> {
     /// Returns the known voters at `event`, and the number of all voters.
-    pub fn voters_at(&self, event: usize) -> (Servers, usize) {
+    pub(super) fn voters_at(&self, event: usize) -> (Servers, usize) {
         let all = &self.history.configurations;
         let latest = all.partition_point(|(since, _)| *since <= event).saturating_sub(1);
         match all.get(latest) {
@@ -25,26 +25,26 @@ impl RunContext<'_> {
     }
 
     /// Returns those of `servers` that were voters at `event`.
-    pub fn voters_among(&self, servers: Servers, event: usize) -> Servers {
+    pub(super) fn voters_among(&self, servers: Servers, event: usize) -> Servers {
         let (voters, _) = self.voters_at(event);
         servers.iter().filter(|server| voters.contains(*server)).collect()
     }
 
     /// Whether the voters at `event` had no majority without `absent`. A follower's list of voters
     /// may be old, so one server is never taken to be enough.
-    pub fn lacks_majority(&self, absent: Servers, event: usize) -> bool {
+    pub(super) fn lacks_majority(&self, absent: Servers, event: usize) -> bool {
         let (_, count) = self.voters_at(event);
         self.voters_among(absent, event).len() >= Size::of(count).blocking.max(2)
     }
 
     /// Whether the run has lines from every server that was a voter at `event`.
-    pub fn has_all_voters(&self, event: usize) -> bool {
+    pub(super) fn has_all_voters(&self, event: usize) -> bool {
         let (voters, count) = self.voters_at(event);
         voters.len() == count && voters.is_subset(self.run.speakers)
     }
 
     /// Returns the event at which a new cluster got its first lasting leader.
-    pub fn find_setup_end(&self) -> Option<usize> {
+    pub(super) fn find_setup_end(&self) -> Option<usize> {
         // `vault operator init` elects the only voter, stops Raft, and starts it again.
         let is_init = |leadership: &Leadership| {
             let line = || self.log.line(self.log.events[leadership.begin].line);

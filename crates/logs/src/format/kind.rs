@@ -63,7 +63,7 @@ pub(super) enum Peer {
 
 impl Kind {
     /// Parses a kind's name, ignoring case.
-    pub fn parse(word: &str) -> Option<Self> {
+    pub(super) fn parse(word: &str) -> Option<Self> {
         let mut buffer = [0; 8];
         let upper = buffer.get_mut(..word.len())?;
         upper.iter_mut().zip(word.bytes()).for_each(|(to, from)| *to = from.to_ascii_uppercase());
@@ -89,16 +89,20 @@ impl Kind {
         })
     }
 
-    pub fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         KINDS[self as usize].0
     }
 
-    pub fn example(self) -> &'static str {
+    pub(super) fn example(self) -> &'static str {
         KINDS[self as usize].1
     }
 
     /// Builds the event. Returns `Ok(None)` for index -1, which precedes the first entry.
-    pub fn event(self, peer: Option<Peer>, fields: &Fields) -> Result<Option<EventKind>, Missing> {
+    pub(super) fn event(
+        self,
+        peer: Option<Peer>,
+        fields: &Fields,
+    ) -> Result<Option<EventKind>, Missing> {
         if let Some(content) = self.content(fields)? {
             let message = |peer| Message { peer, id: fields.packet, content };
             return Ok(Some(match peer.ok_or(Missing::Peer)? {
@@ -176,7 +180,7 @@ pub(super) enum Field {
 
 impl Field {
     /// Parses a field's name, ignoring case.
-    pub fn parse(name: &str) -> Option<Self> {
+    pub(super) fn parse(name: &str) -> Option<Self> {
         let names = [
             ("term", Self::Term),
             ("index", Self::Index),
@@ -215,7 +219,7 @@ pub(super) struct Fields {
 }
 
 impl Fields {
-    pub fn set(&mut self, field: Field, text: &str) -> Result<(), NumberError> {
+    pub(super) fn set(&mut self, field: Field, text: &str) -> Result<(), NumberError> {
         let index = || match text {
             "-1" => Ok(Some(Index::BeforeFirst)),
             _ => number(text).map(|index| Some(Index::At(index))),

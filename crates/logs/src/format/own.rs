@@ -32,7 +32,7 @@ pub(crate) struct Words(Vec<(String, Kind)>);
 
 impl Words {
     /// Takes (keyword, kind name) pairs. Pairs with an unknown kind are ignored.
-    pub fn new(pairs: &[(&str, &str)]) -> Self {
+    pub(crate) fn new(pairs: &[(&str, &str)]) -> Self {
         let pair = |(word, kind): &(&str, &str)| Some(((*word).to_owned(), Kind::parse(kind)?));
         Self(pairs.iter().filter_map(pair).collect())
     }
@@ -107,7 +107,7 @@ struct BadNumber<'a> {
 
 impl<'a> OwnLine<'a> {
     /// Looks for a kind among the line's first words, and takes the time from those before it.
-    pub fn find(line: &Line<'a>, words: &Words) -> Option<Self> {
+    pub(super) fn find(line: &Line<'a>, words: &Words) -> Option<Self> {
         let mut time = line.time;
         let mut rest = line.text;
         let mut before = "";
@@ -191,7 +191,7 @@ impl<'a> OwnLine<'a> {
     }
 
     /// Emits the line's event. Returns whether the line is complete, even if it yields no event.
-    pub fn read(&self, out: &mut Output) -> bool {
+    pub(super) fn read(&self, out: &mut Output) -> bool {
         let Err(fault) = self.try_read(out) else { return true };
         // Free text that happens to contain a kind is not a malformed line of this format.
         if !self.body.has_words && (self.time.is_some() || self.body.has_fields) {

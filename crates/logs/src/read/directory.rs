@@ -26,7 +26,7 @@ pub(crate) struct Directory {
 pub(crate) struct Links(BTreeMap<String, BTreeSet<String>>);
 
 impl Links {
-    pub fn add(&mut self, key: &str, value: &str) {
+    pub(crate) fn add(&mut self, key: &str, value: &str) {
         let has_room = match self.0.get(key) {
             Some(values) => values.len() < MAX_VALUES && !values.contains(value),
             None => self.0.len() < MAX_KEYS,
@@ -36,12 +36,12 @@ impl Links {
         }
     }
 
-    pub fn values(&self, key: &str) -> impl Iterator<Item = &str> + use<'_> {
+    pub(crate) fn values(&self, key: &str) -> impl Iterator<Item = &str> + use<'_> {
         self.0.get(key).into_iter().flatten().map(String::as_str)
     }
 
     /// Returns the keys that have this value.
-    pub fn keys(&self, value: &str) -> impl Iterator<Item = &str> {
+    pub(crate) fn keys(&self, value: &str) -> impl Iterator<Item = &str> {
         self.0.iter().filter(move |(_, values)| values.contains(value)).map(|(key, _)| &**key)
     }
 }

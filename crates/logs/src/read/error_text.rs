@@ -37,7 +37,7 @@ pub(crate) enum Failure {
 
 impl Failure {
     /// Classifies the line's error, if it has one.
-    pub fn of(line: &Line) -> Option<Self> {
+    pub(crate) fn of(line: &Line) -> Option<Self> {
         let kinds: [(Self, &[&str]); 5] = [
             (Self::Certificate, &["x509", "certificate"]),
             (Self::NoRoute, &["lookup ", "no route to host", "network is unreachable"]),
@@ -59,7 +59,7 @@ impl Failure {
 
 impl Line<'_> {
     /// Returns the line's error field, or the error that ends its sentence.
-    pub fn error(&self) -> Option<Cow<'_, str>> {
+    pub(crate) fn error(&self) -> Option<Cow<'_, str>> {
         let error = match &self.json {
             Some(fields) => fields.first_string(&["error", "err"]),
             None => in_field(&self.message).or_else(|| in_sentence(&self.message).map(Cow::from)),

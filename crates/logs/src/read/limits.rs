@@ -29,13 +29,13 @@ pub(crate) enum Limit {
 pub(crate) struct LimitsHit(BTreeMap<Limit, u32>);
 
 impl LimitsHit {
-    pub fn add(&mut self, limit: Limit, line: u32) {
+    pub(crate) fn add(&mut self, limit: Limit, line: u32) {
         let first = self.0.entry(limit).or_insert(line);
         *first = line.min(*first);
     }
 
     /// Returns one notice that names them all, so that a short report cannot omit any.
-    pub fn notice(&self, log: &Log) -> Option<String> {
+    pub(crate) fn notice(&self, log: &Log) -> Option<String> {
         let sentences = self.0.iter().map(|(limit, line)| {
             format!(
                 "The limit of {} was hit at {}: {}.",

@@ -23,7 +23,7 @@ pub(crate) struct Line<'a> {
 }
 
 impl<'a> Line<'a> {
-    pub fn json_field(&self, name: &str) -> Option<Cow<'a, str>> {
+    pub(crate) fn json_field(&self, name: &str) -> Option<Cow<'a, str>> {
         self.json.as_ref()?.get(name)
     }
 }
@@ -33,17 +33,17 @@ impl<'a> Line<'a> {
 pub(crate) struct Fields<'a>(Vec<(&'a str, &'a RawValue)>);
 
 impl<'a> Fields<'a> {
-    pub fn parse(text: &'a str) -> Option<Self> {
+    pub(crate) fn parse(text: &'a str) -> Option<Self> {
         serde_json::from_str(text).ok()
     }
 
     /// Returns the content of a string field, or the JSON text of any other value.
-    pub fn get(&self, name: &str) -> Option<Cow<'a, str>> {
+    pub(crate) fn get(&self, name: &str) -> Option<Cow<'a, str>> {
         self.raw(name).map(|raw| string(raw).unwrap_or(Cow::Borrowed(raw)))
     }
 
     /// Returns the first of these fields that is a string.
-    pub fn first_string(&self, names: &[&str]) -> Option<Cow<'a, str>> {
+    pub(crate) fn first_string(&self, names: &[&str]) -> Option<Cow<'a, str>> {
         names.iter().find_map(|name| string(self.raw(name)?))
     }
 

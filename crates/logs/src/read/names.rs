@@ -38,36 +38,36 @@ pub(crate) enum NameError {
 
 impl Names {
     /// Returns the server with this name, adding it if it is new.
-    pub fn server(&mut self, name: &str) -> Result<Server, NameError> {
+    pub(crate) fn server(&mut self, name: &str) -> Result<Server, NameError> {
         self.intern(name, false)
     }
 
     /// Like [`Self::server`], but for an ID, which [`Self::alias`] may link to a name at any time.
-    pub fn id(&mut self, id: &str) -> Result<Server, NameError> {
+    pub(crate) fn id(&mut self, id: &str) -> Result<Server, NameError> {
         self.intern(id, true)
     }
 
-    pub fn alias(&mut self, id: Server, server: Server) {
+    pub(crate) fn alias(&mut self, id: Server, server: Server) {
         if id != server && self.0[id.index()].is_id {
             self.0[id.index()].alias_of = Some(server);
         }
     }
 
     /// Returns the server for a file name or prefix, which may be a server's ID.
-    pub fn label(&mut self, label: &str) -> Result<Server, NameError> {
+    pub(crate) fn label(&mut self, label: &str) -> Result<Server, NameError> {
         let id = self.0.iter().find(|name| name.is_id && name.text == label);
         let alias = id.and_then(|id| id.alias_of);
         alias.map_or_else(|| self.server(label), Ok)
     }
 
     /// Resolves an alias. Returns `None` for an ID that is not linked to a name.
-    pub fn target(&self, server: Server) -> Option<Server> {
+    pub(crate) fn target(&self, server: Server) -> Option<Server> {
         let name = &self.0[server.index()];
         if name.is_id { name.alias_of } else { Some(server) }
     }
 
     /// Makes a name, with its IDs, an alias of another.
-    pub fn merge(&mut self, server: Server, into: Server) {
+    pub(crate) fn merge(&mut self, server: Server, into: Server) {
         let merged = &mut self.0[server.index()];
         merged.is_id = true;
         merged.alias_of = Some(into);
@@ -113,16 +113,16 @@ impl Names {
     }
 
     /// Returns every name and ID with its number.
-    pub fn iter(&self) -> impl Iterator<Item = (Server, &str)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Server, &str)> {
         (0..).map(Server).zip(self.0.iter().map(|name| &*name.text))
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.0.len()
     }
 
     /// Keeps only the first `count` names, undoing those added by a failed parse.
-    pub fn truncate(&mut self, count: usize) {
+    pub(crate) fn truncate(&mut self, count: usize) {
         self.0.truncate(count);
         for name in &mut self.0 {
             name.alias_of.take_if(|server| server.index() >= count);
@@ -131,7 +131,7 @@ impl Names {
 
     /// Returns the name for each number, with aliases resolved. Unresolved IDs beyond
     /// [`MAX_SERVERS`] have none.
-    pub fn resolved(&self) -> Vec<Option<&str>> {
+    pub(crate) fn resolved(&self) -> Vec<Option<&str>> {
         let mut room_for_ids =
             MAX_SERVERS.saturating_sub(self.0.iter().filter(|name| !name.is_id).count());
         let mut servers = 0;

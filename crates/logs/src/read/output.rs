@@ -68,7 +68,7 @@ pub(crate) struct Output {
 
 impl Output {
     /// Assigns the line to a Raft group, such as `region 20`. Call this before naming any server.
-    pub fn group(&mut self, name: &str) -> Option<()> {
+    pub(crate) fn group(&mut self, name: &str) -> Option<()> {
         let Groups { names, by_name, .. } = &mut self.groups;
         self.group = match by_name.get(name) {
             Some(group) => *group,
@@ -87,7 +87,7 @@ impl Output {
     }
 
     /// Returns the server with this name. If there are too many servers, notes that limit.
-    pub fn server(&mut self, name: &str) -> Option<Server> {
+    pub(crate) fn server(&mut self, name: &str) -> Option<Server> {
         let server = self.names().server(name);
         if server == Err(NameError::TooMany) {
             let is_full = self.names().len() == MAX_NAMES;
@@ -97,7 +97,7 @@ impl Output {
     }
 
     /// Returns the server for an ID, where other lines give its address.
-    pub fn server_by_id(&mut self, id: &str) -> Option<Server> {
+    pub(crate) fn server_by_id(&mut self, id: &str) -> Option<Server> {
         let server = self.names().id(id);
         if server == Err(NameError::TooMany) {
             self.limit = Some(Limit::Names);
@@ -107,7 +107,7 @@ impl Output {
 
     /// Records `id` as an alias of `server`. The alias is kept only if the line also yields an
     /// event.
-    pub fn alias(&mut self, id: &str, server: Server) {
+    pub(crate) fn alias(&mut self, id: &str, server: Server) {
         let Groups { names, directory, .. } = &mut self.groups;
         if let Some((_, address)) = names[self.group].1.iter().nth(server.index()) {
             directory.addresses.add(id, address);
@@ -119,70 +119,70 @@ impl Output {
 
     /// Sets the server that printed the line. The default is the speaker of the other lines with
     /// the same file and prefix, or else a server named after the file or prefix.
-    pub fn speaker(&mut self, name: &str) -> Option<Server> {
+    pub(crate) fn speaker(&mut self, name: &str) -> Option<Server> {
         self.speaker = self.server(name);
         self.speaker
     }
 
-    pub fn directory(&mut self) -> &mut Directory {
+    pub(crate) fn directory(&mut self) -> &mut Directory {
         &mut self.groups.directory
     }
 
     /// Attaches a cue to the line. It is kept only if the line also yields an event.
-    pub fn cue(&mut self, cue: Cue) {
+    pub(crate) fn cue(&mut self, cue: Cue) {
         self.cue = Some(cue);
     }
 
     /// Overrides the time of the line.
-    pub fn time(&mut self, time: Timestamp) {
+    pub(crate) fn time(&mut self, time: Timestamp) {
         self.time = Some(time);
     }
 
     /// Marks the line's interpretation as uncertain, so that it cannot prove a violation.
-    pub fn guess(&mut self) {
+    pub(crate) fn guess(&mut self) {
         self.is_guess = true;
     }
 
     /// Emits an event. A `Lead` of term 0 later gets the term of the server's earlier lines. A
     /// `Start` of term 0 means an empty disk only if its log is known to be empty.
-    pub fn event(&mut self, kind: EventKind) {
+    pub(crate) fn event(&mut self, kind: EventKind) {
         self.events.push((kind, None));
     }
 
     /// Emits an event with a detail, which may be optional.
-    pub fn event_with(&mut self, kind: EventKind, detail: impl Into<Option<Detail>>) {
+    pub(crate) fn event_with(&mut self, kind: EventKind, detail: impl Into<Option<Detail>>) {
         self.events.push((kind, detail.into()));
     }
 
-    pub fn detail(&mut self, detail: Detail) {
+    pub(crate) fn detail(&mut self, detail: Detail) {
         self.event_with(EventKind::Note, detail);
     }
 
-    pub fn sent(&mut self, peer: Server, content: Content) {
+    pub(crate) fn sent(&mut self, peer: Server, content: Content) {
         self.event(EventKind::Sent(Message { peer, id: 0, content }));
     }
 
-    pub fn received(&mut self, peer: Server, content: Content) {
+    pub(crate) fn received(&mut self, peer: Server, content: Content) {
         self.event(EventKind::Received(Message { peer, id: 0, content }));
     }
 
     /// Marks the line as malformed. The first reason is kept, and shown if no format parses the
     /// line.
-    pub fn fault(&mut self, why: String) {
+    pub(crate) fn fault(&mut self, why: String) {
         self.fault.get_or_insert(why);
     }
 
     /// Whether the line is malformed, or beyond a limit.
-    pub fn has_fault(&self) -> bool {
+    pub(crate) fn has_fault(&self) -> bool {
         self.fault.is_some() || self.limit.is_some()
     }
 
-    pub fn has_events(&self) -> bool {
+    pub(crate) fn has_events(&self) -> bool {
         !self.events.is_empty()
     }
 
     /// Undoes a format's attempt, except for its error message.
-    pub fn discard(&mut self) {
+    pub(crate) fn discard(&mut self) {
         let known = self.known;
         if self.names().len() > known {
             self.names().truncate(known);

@@ -62,16 +62,16 @@ pub(crate) struct Origin {
 }
 
 impl Records {
-    pub fn new(mappings: Mappings) -> Self {
+    pub(crate) fn new(mappings: Mappings) -> Self {
         Self { mappings, ..Self::default() }
     }
 
-    pub fn into_mappings(self) -> Mappings {
+    pub(crate) fn into_mappings(self) -> Mappings {
         self.mappings
     }
 
     /// Finishes a file. Each server's last line becomes a note that shows how long it ran.
-    pub fn end_file(&mut self) {
+    pub(crate) fn end_file(&mut self) {
         let streams = std::mem::take(&mut self.sources).into_values();
         let servers = streams.filter_map(|stream| Some((stream, self.streams[stream].production?)));
         for (stream, format) in Vec::from_iter(servers.take(MAX_SERVERS)) {
@@ -84,7 +84,7 @@ impl Records {
 
     /// Finishes reading. Removes the events of unsupported products, and of processes that never
     /// show any Raft, such as Consul's client agents.
-    pub fn finish(&mut self) {
+    pub(crate) fn finish(&mut self) {
         let is_free_text = !self.marks.is_empty()
             || self.streams.iter().any(|stream| stream.survey.is_free_text());
         let shows_roles = self.shows_roles();
@@ -105,12 +105,12 @@ impl Records {
 
     /// Whether any event is more than a note. If none is, the leaders that Consul's agents announce
     /// are the best evidence there is.
-    pub fn shows_roles(&self) -> bool {
+    pub(crate) fn shows_roles(&self) -> bool {
         self.events.iter().any(|event| event.what != EventKind::Note)
     }
 
     /// Returns the supported products whose loggers were recognised.
-    pub fn products(&self) -> BTreeSet<Format> {
+    pub(crate) fn products(&self) -> BTreeSet<Format> {
         let surveys = self.streams.iter().map(|stream| &stream.survey);
         surveys
             .filter_map(|survey| survey.known_product().map_or(survey.logger, |_| None))
@@ -149,7 +149,7 @@ impl Records {
     }
 
     /// Removes in place each event whose position in `kept` is false.
-    pub fn retain(&mut self, kept: &[bool]) {
+    pub(crate) fn retain(&mut self, kept: &[bool]) {
         retain(&mut self.events, kept);
         retain(&mut self.contexts, kept);
         retain(&mut self.origins, kept);
@@ -157,21 +157,21 @@ impl Records {
 
     /// Returns the number of events before a line. Once a newest-first file has been reversed,
     /// `line` must not be inside it, except as its first line.
-    pub fn count_before(&self, line: u32) -> usize {
+    pub(crate) fn count_before(&self, line: u32) -> usize {
         self.events.partition_point(|event| event.line < line)
     }
 
-    pub fn at(&self, position: u32) -> (&Event, &Context) {
+    pub(crate) fn at(&self, position: u32) -> (&Event, &Context) {
         (&self.events[position as usize], &self.contexts[position as usize])
     }
 
-    pub fn file_of(&self, position: u32) -> usize {
+    pub(crate) fn file_of(&self, position: u32) -> usize {
         self.streams[self.origins[position as usize].stream as usize].file
     }
 
     /// Turns the events at these positions into notes of the first server, because they name a
     /// server beyond the limit.
-    pub fn discard_events(&mut self, positions: &BTreeSet<usize>) {
+    pub(crate) fn discard_events(&mut self, positions: &BTreeSet<usize>) {
         for position in positions {
             let event = &mut self.events[*position];
             event.server = Server(0);
@@ -181,11 +181,11 @@ impl Records {
         }
     }
 
-    pub fn take_groups(&mut self) -> Groups {
+    pub(crate) fn take_groups(&mut self) -> Groups {
         std::mem::take(&mut self.output.groups)
     }
 
-    pub fn parse(&mut self, number: u32, text: &str) {
+    pub(crate) fn parse(&mut self, number: u32, text: &str) {
         let text = envelope::plain_text(text.trim_start_matches('\u{feff}'));
         let mut finder = std::mem::take(&mut self.finder);
         envelope::open(text.trim_ascii(), &mut finder, |line, envelope| {

@@ -76,7 +76,7 @@ const TESTER_FILES: [&str; 8] =
 
 impl TestMarker {
     /// Whether the test runs several Raft groups, each of which numbers its servers from 0.
-    pub fn is_sharded(&self) -> bool {
+    pub(crate) fn is_sharded(&self) -> bool {
         let name = match self {
             Self::Run(name) | Self::Title { title: name, .. } => name,
             Self::Passed(Some(name)) | Self::Failed(Some(name)) => name,

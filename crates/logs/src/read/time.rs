@@ -122,7 +122,7 @@ pub(crate) struct TimeFinder {
 impl TimeFinder {
     /// Returns the first time of day near the start of `text`, with its date and zone, and its byte
     /// range.
-    pub fn find(&mut self, text: &str) -> Option<(Timestamp, Range<usize>)> {
+    pub(crate) fn find(&mut self, text: &str) -> Option<(Timestamp, Range<usize>)> {
         let bytes = text.as_bytes();
         let head = &bytes[..bytes.len().min(SEARCH_BYTES)];
 

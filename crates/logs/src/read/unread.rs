@@ -76,7 +76,7 @@ struct Sample {
 }
 
 impl Unread {
-    pub fn add(&mut self, number: u32, line: &Line) {
+    pub(crate) fn add(&mut self, number: u32, line: &Line) {
         if is_summary(line.text) {
             return;
         }
@@ -137,7 +137,7 @@ impl Unread {
     }
 
     /// Returns the unknown keywords and the shapes, most frequent first.
-    pub fn finish(self) -> (UnknownWords, Vec<Shape>) {
+    pub(crate) fn finish(self) -> (UnknownWords, Vec<Shape>) {
         let mut words: Vec<_> = self.words.into_iter().collect();
         words.sort_by_key(|(_, count)| Reverse(*count));
         let mut samples: Vec<_> = self.shapes.into_values().collect();

@@ -74,7 +74,7 @@ pub(super) struct Survey {
 
 impl Survey {
     /// Counts one line. Counting ends once the stream has shown a supported format.
-    pub fn add(
+    pub(super) fn add(
         &mut self,
         number: u32,
         line: &Line,
@@ -108,20 +108,20 @@ impl Survey {
     }
 
     /// Whether the stream is the debug output of a Raft.
-    pub fn is_free_text(&self) -> bool {
+    pub(super) fn is_free_text(&self) -> bool {
         self.has_action && !self.has_format && self.known_product().is_none()
     }
 
     /// Returns the product that was recognised, if at least half of the sampled lines have a
     /// signature.
-    pub fn known_product(&self) -> Option<&'static str> {
+    pub(super) fn known_product(&self) -> Option<&'static str> {
         self.product.filter(|_| 2 * self.signed >= self.sampled)
     }
 
     /// Returns the stream's first line and an explanation, if its format is not supported.
     /// `is_free_text` says that any stream of the log is a Raft's debug output, because a
     /// follower's own file may have no clear line.
-    pub fn verdict(&self, is_free_text: bool) -> Option<Fault> {
+    pub(super) fn verdict(&self, is_free_text: bool) -> Option<Fault> {
         if self.has_format {
             return None;
         }

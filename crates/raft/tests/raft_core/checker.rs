@@ -9,7 +9,7 @@ use raftbank_raft::base::{Index, Membership, ServerId, Set, Term};
 use raftbank_raft::{AppendOutcome, HardState, Message, Position, Raft, ReadId, Role, Snapshot};
 use std::collections::BTreeMap;
 
-pub struct Checker {
+pub(crate) struct Checker {
     /// The initial membership.
     first: Membership,
     /// The leader of each term.
@@ -75,7 +75,7 @@ impl Disk {
 }
 
 impl Checker {
-    pub fn new(first: Membership) -> Self {
+    pub(crate) fn new(first: Membership) -> Self {
         Self {
             first,
             leaders: BTreeMap::new(),
@@ -92,7 +92,7 @@ impl Checker {
     }
 
     /// Checks the invariants. It is called after every step.
-    pub fn check(&mut self, servers: &BTreeMap<ServerId, Server>) {
+    pub(crate) fn check(&mut self, servers: &BTreeMap<ServerId, Server>) {
         let up: Vec<_> = servers.values().filter_map(|server| server.raft.as_ref()).collect();
         up.iter().for_each(|raft| self.check_counters(raft));
         if self.allows_forgeries {
@@ -113,7 +113,7 @@ impl Checker {
     }
 
     /// Checks that the end of each durable log never moves backwards, even across crashes.
-    pub fn check_monotonic_log_ends(&mut self, servers: &BTreeMap<ServerId, Server>) {
+    pub(crate) fn check_monotonic_log_ends(&mut self, servers: &BTreeMap<ServerId, Server>) {
         for (id, server) in servers {
             let end = server.disk.end();
             let before = self.ends.insert(*id, end).unwrap_or(end);
@@ -122,7 +122,7 @@ impl Checker {
     }
 
     /// Returns the last index up to `at` whose entry was committed in its own term, or 0.
-    pub fn last_committed_in_its_term(&self, at: Index) -> Index {
+    pub(crate) fn last_committed_in_its_term(&self, at: Index) -> Index {
         let known = self.committed.iter().take(at.0 as usize).collect::<Vec<_>>();
         let last = known.iter().rposition(|(entry, term)| entry.term == *term);
         Index(last.map_or(0, |position| position as u64 + 1))
@@ -143,7 +143,7 @@ impl Checker {
 
     /// Checks a write of the hard state: terms never decrease, and a vote never changes within a
     /// term.
-    pub fn hard_state(&self, before: HardState, after: HardState) {
+    pub(crate) fn hard_state(&self, before: HardState, after: HardState) {
         assert!(after.term >= before.term, "a durable term went back");
         let keeps_its_vote =
             after.term > before.term || before.vote.is_none_or(|vote| after.vote == Some(vote));
@@ -228,7 +228,7 @@ impl Checker {
     }
 
     /// Checks a snapshot's state, last term and membership against the committed entries.
-    pub fn snapshot(&self, snapshot: &Snapshot) {
+    pub(crate) fn snapshot(&self, snapshot: &Snapshot) {
         if self.allows_forgeries {
             return;
         }
@@ -244,18 +244,18 @@ impl Checker {
     }
 
     /// Records that a server's state machine is at `applied`, after a start or a snapshot.
-    pub fn state_restored(&mut self, id: ServerId, applied: Index) {
+    pub(crate) fn state_restored(&mut self, id: ServerId, applied: Index) {
         self.applied_by.insert(id, applied.0);
     }
 
     /// Records that a server lost its volatile state.
-    pub fn crashed(&mut self, id: ServerId) {
+    pub(crate) fn crashed(&mut self, id: ServerId) {
         self.counters.remove(&id);
     }
 
     /// State Machine Safety: no two servers apply different entries at one index. Also checks that
     /// each server applies each entry once, in order.
-    pub fn applied(&mut self, id: ServerId, index: Index, entry: Proposal) {
+    pub(crate) fn applied(&mut self, id: ServerId, index: Index, entry: Proposal) {
         let applied = self.applied_by.get_mut(&id).expect("a server that was started");
         *applied += 1;
         assert_eq!(*applied, index.0, "{id} applies out of order");
@@ -272,7 +272,7 @@ impl Checker {
     }
 
     /// Checks that the state which an outgoing message relies on is already durable.
-    pub fn sent(&self, disk: &Disk, to: ServerId, message: &Message<Proposal>) {
+    pub(crate) fn sent(&self, disk: &Disk, to: ServerId, message: &Message<Proposal>) {
         if self.has_rule_off {
             return;
         }
@@ -316,22 +316,22 @@ impl Checker {
         }
     }
 
-    pub fn read_begins(&mut self, read: ReadId) {
+    pub(crate) fn read_begins(&mut self, read: ReadId) {
         self.reads.insert(read, self.committed.len() as u64);
     }
 
     /// Checks that a read sees every entry that was committed, on any server, when it began.
-    pub fn read_answered(&mut self, read: ReadId, index: Index) {
+    pub(crate) fn read_answered(&mut self, read: ReadId, index: Index) {
         let committed_before = self.reads.remove(&read).expect("a read is answered once");
         assert!(self.allows_forgeries || index.0 >= committed_before, "a stale read");
     }
 
-    pub fn read_aborted(&mut self, read: ReadId) {
+    pub(crate) fn read_aborted(&mut self, read: ReadId) {
         self.reads.remove(&read).expect("a read is aborted once");
     }
 
     /// Whether a read is still pending.
-    pub fn awaits(&self, read: ReadId) -> bool {
+    pub(crate) fn awaits(&self, read: ReadId) -> bool {
         self.reads.contains_key(&read)
     }
 }

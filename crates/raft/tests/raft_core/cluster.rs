@@ -15,7 +15,7 @@ use raftbank_raft::{
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A server: its Raft instance while it is up, and its disk.
-pub struct Server {
+pub(crate) struct Server {
     pub raft: Option<Raft<Proposal>>,
     pub disk: Disk,
     /// The state machine: the names of the applied entries.
@@ -27,7 +27,7 @@ pub struct Server {
 
 /// The speed of a server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DiskSpeed {
+pub(crate) enum DiskSpeed {
     /// Each `Ready` is durable at once.
     Fast,
     /// Each `Ready` is taken at once, and becomes durable on the next explicit sync.
@@ -38,7 +38,7 @@ pub enum DiskSpeed {
 
 /// A message in flight.
 #[derive(Clone, Debug)]
-pub struct Envelope {
+pub(crate) struct Envelope {
     pub number: u64,
     pub from: ServerId,
     pub to: ServerId,
@@ -46,7 +46,7 @@ pub struct Envelope {
 }
 
 /// The servers, the network and the clock.
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub servers: BTreeMap<ServerId, Server>,
     /// Messages in flight, oldest first.
     pub network: Vec<Envelope>,
@@ -65,12 +65,12 @@ pub struct Cluster {
 
 impl Cluster {
     /// Creates a cluster with empty disks. All servers use `settings`, apart from the id.
-    pub fn new(settings: Config, seed: u64) -> Self {
+    pub(crate) fn new(settings: Config, seed: u64) -> Self {
         Self::with_spares(settings, 0, seed)
     }
 
     /// Creates a cluster with `spares` extra servers that are not members yet.
-    pub fn with_spares(settings: Config, spares: u8, seed: u64) -> Self {
+    pub(crate) fn with_spares(settings: Config, spares: u8, seed: u64) -> Self {
         let members = settings.membership.clone();
         let others = ServerId::first(MAX_SERVERS).filter(|id| !members.contains(*id));
         let ids: Vec<_> = members.all().chain(others.take(spares.into())).collect();
@@ -98,18 +98,18 @@ impl Cluster {
     }
 
     /// Restarts a server with its own rules.
-    pub fn restart_with_rules(&mut self, id: ServerId, rules: Rules) {
+    pub(crate) fn restart_with_rules(&mut self, id: ServerId, rules: Rules) {
         self.rules.insert(id, rules);
         self.crash(id, 0);
         self.start(id);
     }
 
     /// Whether the rules forbid the end of a log to move backwards, as they do with signatures.
-    pub fn has_monotonic_logs(&self) -> bool {
+    pub(crate) fn has_monotonic_logs(&self) -> bool {
         self.settings.rules.is_on(Rule::Signatures)
     }
 
-    pub fn raft(&self, id: ServerId) -> Option<&Raft<Proposal>> {
+    pub(crate) fn raft(&self, id: ServerId) -> Option<&Raft<Proposal>> {
         self.servers[&id].raft.as_ref()
     }
 
@@ -118,7 +118,7 @@ impl Cluster {
     }
 
     /// Starts a server from its disk, unless it is already up.
-    pub fn start(&mut self, id: ServerId) {
+    pub(crate) fn start(&mut self, id: ServerId) {
         if self.raft(id).is_some() {
             return;
         }
@@ -137,7 +137,7 @@ impl Cluster {
     }
 
     /// Restarts a server from the given disk, to set up a test.
-    pub fn start_from(&mut self, id: ServerId, disk: Disk) {
+    pub(crate) fn start_from(&mut self, id: ServerId, disk: Disk) {
         let server = self.server(id);
         server.raft = None;
         server.pending.clear();
@@ -147,7 +147,7 @@ impl Cluster {
     }
 
     /// Crashes a server. The first `keep` of its pending writes reach the disk.
-    pub fn crash(&mut self, id: ServerId, keep: usize) {
+    pub(crate) fn crash(&mut self, id: ServerId, keep: usize) {
         let has_monotonic_logs = self.has_monotonic_logs();
         let server = self.server(id);
         if server.raft.take().is_none() {
@@ -162,20 +162,20 @@ impl Cluster {
         self.check();
     }
 
-    pub fn set_disk_speed(&mut self, id: ServerId, disk_speed: DiskSpeed) {
+    pub(crate) fn set_disk_speed(&mut self, id: ServerId, disk_speed: DiskSpeed) {
         self.server(id).disk_speed = disk_speed;
         self.after_input(id);
     }
 
     /// Makes a server's oldest `count` pending `Ready`s durable.
-    pub fn sync(&mut self, id: ServerId, count: usize) {
+    pub(crate) fn sync(&mut self, id: ServerId, count: usize) {
         for _ in 0..count {
             self.persist_one(id);
         }
         self.after_input(id);
     }
 
-    pub fn deliver(&mut self, envelope: Envelope) {
+    pub(crate) fn deliver(&mut self, envelope: Envelope) {
         let Envelope { from, to, message, .. } = envelope;
         if !self.servers.contains_key(&to) {
             return; // A reply to a forged sender.
@@ -184,14 +184,14 @@ impl Cluster {
     }
 
     /// Delivers the messages now in flight, but not the replies that they cause.
-    pub fn exchange(&mut self) {
+    pub(crate) fn exchange(&mut self) {
         for envelope in std::mem::take(&mut self.network) {
             self.deliver(envelope);
         }
     }
 
     /// Advances the clock, and fires timers in order.
-    pub fn elapse(&mut self, span: Span) {
+    pub(crate) fn elapse(&mut self, span: Span) {
         let end = self.now + span;
         while let Some((deadline, id)) = self.next_deadline().filter(|next| next.0 <= end) {
             self.now = deadline;
@@ -206,12 +206,12 @@ impl Cluster {
         up.filter_map(|(id, raft)| Some((raft.next_wake()?, *id))).min()
     }
 
-    pub fn campaign(&mut self, id: ServerId) {
+    pub(crate) fn campaign(&mut self, id: ServerId) {
         self.input(id, |raft, now| raft.campaign(now));
     }
 
     /// Proposes one entry for each name.
-    pub fn propose(&mut self, id: ServerId, names: &[String]) -> Result<(), ProposeError> {
+    pub(crate) fn propose(&mut self, id: ServerId, names: &[String]) -> Result<(), ProposeError> {
         let propose = |raft: &mut Raft<Proposal>, _| {
             for name in names {
                 raft.propose(Proposal::new(raft.term(), name))?;
@@ -222,7 +222,7 @@ impl Cluster {
     }
 
     /// Starts a read on a server.
-    pub fn read(&mut self, id: ServerId, read: ReadId) -> Result<(), NotLeader> {
+    pub(crate) fn read(&mut self, id: ServerId, read: ReadId) -> Result<(), NotLeader> {
         if self.raft(id).is_none() {
             return Ok(());
         }
@@ -235,13 +235,13 @@ impl Cluster {
     }
 
     /// Cancels a pending read.
-    pub fn forget_read(&mut self, id: ServerId, read: ReadId) {
+    pub(crate) fn forget_read(&mut self, id: ServerId, read: ReadId) {
         self.checker.read_aborted(read);
         self.input(id, |raft, _| raft.forget_read(read));
     }
 
     /// Compacts a server's applied entries, except for the last `keep`.
-    pub fn compact(&mut self, id: ServerId, keep: u64, retain: bool) {
+    pub(crate) fn compact(&mut self, id: ServerId, keep: u64, retain: bool) {
         let Some(raft) = self.raft(id) else { return };
         let at = Index(raft.applied().0.saturating_sub(keep));
         let at = if self.has_monotonic_logs() {
@@ -259,7 +259,7 @@ impl Cluster {
     }
 
     /// Proposes the first step of a change to the `target` membership.
-    pub fn change(&mut self, id: ServerId, target: &Membership) -> Result<(), ProposeError> {
+    pub(crate) fn change(&mut self, id: ServerId, target: &Membership) -> Result<(), ProposeError> {
         let change = |raft: &mut Raft<Proposal>, _| {
             let next = raft.plan_change(target).map_err(ProposeError::Change)?;
             raft.propose(Proposal::change(raft.term(), next)).map(drop)
@@ -268,7 +268,7 @@ impl Cluster {
     }
 
     /// Proposes the last step of a membership change, if it is due.
-    pub fn complete_change(&mut self, id: ServerId) {
+    pub(crate) fn complete_change(&mut self, id: ServerId) {
         self.input(id, |raft, _| {
             if let Some(next) = raft.due_membership() {
                 let last_step = Proposal::change(raft.term(), next);
@@ -278,27 +278,27 @@ impl Cluster {
     }
 
     /// Starts a leadership transfer to `to`.
-    pub fn transfer(&mut self, id: ServerId, to: ServerId) -> Result<(), TransferRefused> {
+    pub(crate) fn transfer(&mut self, id: ServerId, to: ServerId) -> Result<(), TransferRefused> {
         self.input(id, |raft, now| raft.transfer_leadership(to, now)).unwrap_or(Ok(()))
     }
 
     /// Starts a leadership transfer to the first voter that replies.
-    pub fn hand_over(&mut self, id: ServerId) {
+    pub(crate) fn hand_over(&mut self, id: ServerId) {
         self.input(id, |raft, now| raft.hand_over(now));
     }
 
     /// Delivers a forged message.
-    pub fn inject(&mut self, to: ServerId, from: ServerId, message: Message<Proposal>) {
+    pub(crate) fn inject(&mut self, to: ServerId, from: ServerId, message: Message<Proposal>) {
         self.deliver(Envelope { number: 0, from, to, message });
     }
 
     /// Prepares for forged messages: checks only each server's own invariants from now on.
-    pub fn allow_forgeries(&mut self) {
+    pub(crate) fn allow_forgeries(&mut self) {
         self.checker.allows_forgeries = true;
     }
 
     /// Prepares for a switched-off rule: also skips the checks of what a server persists and sends.
-    pub fn allow_rule_off(&mut self) {
+    pub(crate) fn allow_rule_off(&mut self) {
         self.checker.allows_forgeries = true;
         self.checker.has_rule_off = true;
     }

@@ -7,19 +7,19 @@ use std::sync::Arc;
 
 /// A log entry, identified by a name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proposal {
+pub(crate) struct Proposal {
     pub term: Term,
     pub name: String,
     pub membership: Option<Membership>,
 }
 
 impl Proposal {
-    pub fn new(term: Term, name: &str) -> Self {
+    pub(crate) fn new(term: Term, name: &str) -> Self {
         Self { term, name: name.to_owned(), membership: None }
     }
 
     /// Creates an entry that changes the membership, named after the new one.
-    pub fn change(term: Term, membership: Membership) -> Self {
+    pub(crate) fn change(term: Term, membership: Membership) -> Self {
         Self { term, name: membership.to_string(), membership: Some(membership) }
     }
 }
@@ -40,7 +40,7 @@ impl Entry for Proposal {
 
 /// A server's durable state.
 #[derive(Clone, Debug, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     pub hard_state: HardState,
     pub snapshot: Option<Snapshot>,
     /// The entries after the snapshot.
@@ -49,7 +49,7 @@ pub struct Disk {
 
 /// One atomic write of a `Ready`. A crash can happen between any two.
 #[derive(Clone, Debug)]
-pub enum Write {
+pub(crate) enum Write {
     HardState(HardState),
     Truncate(Index),
     Snapshot(Snapshot),
@@ -57,7 +57,7 @@ pub enum Write {
 }
 
 impl Disk {
-    pub fn apply(&mut self, write: Write) {
+    pub(crate) fn apply(&mut self, write: Write) {
         match write {
             Write::HardState(hard_state) => self.hard_state = hard_state,
             Write::Truncate(from) => {
@@ -80,40 +80,40 @@ impl Disk {
     }
 
     /// Converts to the crate's own `Stored`.
-    pub fn stored(&self) -> Stored<Proposal> {
+    pub(crate) fn stored(&self) -> Stored<Proposal> {
         let Self { hard_state, snapshot, log } = self.clone();
         Stored { hard_state, snapshot, log }
     }
 
     /// Returns the position of the last entry.
-    pub fn end(&self) -> Position {
+    pub(crate) fn end(&self) -> Position {
         let snapshot = self.snapshot.as_ref().map_or(Position::default(), |snapshot| snapshot.last);
         let term = self.log.last().map_or(snapshot.term, |last| last.term);
         Position { term, index: self.last_index() }
     }
 
     /// Returns the snapshot's last index, or 0.
-    pub fn base(&self) -> Index {
+    pub(crate) fn base(&self) -> Index {
         self.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last.index)
     }
 
-    pub fn last_index(&self) -> Index {
+    pub(crate) fn last_index(&self) -> Index {
         Index(self.base().0 + self.log.len() as u64)
     }
 }
 
 /// Serializes the state machine, which is the list of applied names, for a snapshot.
-pub fn state_as_bytes<'a>(names: impl Iterator<Item = &'a String>) -> Arc<[u8]> {
+pub(crate) fn state_as_bytes<'a>(names: impl Iterator<Item = &'a String>) -> Arc<[u8]> {
     names.map(|name| format!("{name}\n")).collect::<String>().into_bytes().into()
 }
 
-pub fn state_of(snapshot: &Snapshot) -> Vec<String> {
+pub(crate) fn state_of(snapshot: &Snapshot) -> Vec<String> {
     String::from_utf8_lossy(&snapshot.data).lines().map(str::to_owned).collect()
 }
 
 /// Splits writes into atomic steps, in order. With `in_one_step`, all changes to the log are one
 /// step, so that a crash cannot move its end backwards.
-pub fn steps(writes: Writes<Proposal>, in_one_step: bool) -> Vec<Vec<Write>> {
+pub(crate) fn steps(writes: Writes<Proposal>, in_one_step: bool) -> Vec<Vec<Write>> {
     let writes = in_order(writes);
     if !in_one_step {
         return writes.map(|write| vec![write]).collect();
@@ -123,7 +123,7 @@ pub fn steps(writes: Writes<Proposal>, in_one_step: bool) -> Vec<Vec<Write>> {
     [first, log].into_iter().filter(|step| !step.is_empty()).collect()
 }
 
-pub fn in_order(writes: Writes<Proposal>) -> impl Iterator<Item = Write> {
+pub(crate) fn in_order(writes: Writes<Proposal>) -> impl Iterator<Item = Write> {
     let hard_state = writes.hard_state.map(Write::HardState);
     let truncation = writes.truncate_from.map(Write::Truncate);
     let snapshot = writes.snapshot.map(Write::Snapshot);

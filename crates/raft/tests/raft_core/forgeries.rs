@@ -137,7 +137,7 @@ fn any_server() -> impl Strategy<Value = ServerId> {
 }
 
 /// Generates a step that injects a made-up message.
-pub fn forged_step() -> impl Strategy<Value = Step> {
+pub(crate) fn forged_step() -> impl Strategy<Value = Step> {
     (any::<u8>(), any_server(), any_message()).prop_map(|(to, from, message)| Step::Inject {
         to,
         from,
@@ -146,7 +146,7 @@ pub fn forged_step() -> impl Strategy<Value = Step> {
 }
 
 /// Generates a step that injects a made-up message, or an altered copy of one in flight.
-pub fn hostile_step() -> impl Strategy<Value = Step> {
+pub(crate) fn hostile_step() -> impl Strategy<Value = Step> {
     let altered = (any::<u16>(), any::<u16>(), number())
         .prop_map(|(message, field, value)| Step::Alter { message, field, value });
     let readdressed = (any::<u16>(), any_server(), any::<u8>())
@@ -156,7 +156,11 @@ pub fn hostile_step() -> impl Strategy<Value = Step> {
 
 /// Returns the message with one field, at any depth, changed or one list shortened. Returns `None`
 /// if the result is not a message.
-pub fn altered(message: &Message<Proposal>, field: u16, value: u64) -> Option<Message<Proposal>> {
+pub(crate) fn altered(
+    message: &Message<Proposal>,
+    field: u16,
+    value: u64,
+) -> Option<Message<Proposal>> {
     let mut written = serde_json::to_value(message).expect("messages can be written");
     let mut fields = Vec::new();
     list_fields(&written, String::new(), &mut fields);
@@ -192,7 +196,10 @@ fn list_fields(written: &Value, path: String, fields: &mut Vec<String>) {
 
 /// Weakens a forged message so that it must be harmless to a receiver in `term`. It removes the
 /// claims that Raft has to trust: a vote, a log, an acknowledgement or a round.
-pub fn without_plausible_lies(message: Message<Proposal>, term: Term) -> Option<Message<Proposal>> {
+pub(crate) fn without_plausible_lies(
+    message: Message<Proposal>,
+    term: Term,
+) -> Option<Message<Proposal>> {
     Some(match message {
         Message::RequestVote(request) => {
             Message::RequestVote(RequestVote { last_log: Position::default(), ..request })

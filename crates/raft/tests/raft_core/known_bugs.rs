@@ -16,7 +16,7 @@ use raftbank_raft::{
     Position, ProposeError, ReadId, Role, Round, Snapshot,
 };
 
-pub fn id(number: u8) -> ServerId {
+pub(crate) fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("a number of a server")
 }
 
@@ -24,7 +24,7 @@ fn voters<const N: usize>(numbers: [u8; N]) -> Membership {
     Membership::of(numbers.map(id))
 }
 
-pub fn cluster(members: u8, spares: u8) -> Cluster {
+pub(crate) fn cluster(members: u8, spares: u8) -> Cluster {
     let settings = Config {
         snapshot_chunk_bytes: 8,
         ..Config::new(id(1), Membership::of(ServerId::first(members)))
@@ -33,19 +33,19 @@ pub fn cluster(members: u8, spares: u8) -> Cluster {
 }
 
 /// Delivers messages until the cluster is quiet.
-pub fn settle(cluster: &mut Cluster) {
+pub(crate) fn settle(cluster: &mut Cluster) {
     for _ in 0..20 {
         cluster.exchange();
     }
 }
 
-pub fn elect(cluster: &mut Cluster, number: u8) {
+pub(crate) fn elect(cluster: &mut Cluster, number: u8) {
     cluster.campaign(id(number));
     settle(cluster);
     assert_eq!(role(cluster, number), Role::Leader, "{}", cluster.describe());
 }
 
-pub fn propose(cluster: &mut Cluster, number: u8, name: &str) {
+pub(crate) fn propose(cluster: &mut Cluster, number: u8, name: &str) {
     cluster.propose(id(number), &[name.to_owned()]).expect("the server is the leader");
     settle(cluster);
 }

@@ -10,7 +10,7 @@ use raftbank_raft::{Config, Message, ReadId, Role};
 
 /// One step of a run. Its numbers select a server or a message, modulo how many there are.
 #[derive(Clone, Debug)]
-pub enum Step {
+pub(crate) enum Step {
     Deliver(u16),
     /// Delivers all messages in flight.
     Exchange,
@@ -87,7 +87,7 @@ fn disk_speed() -> impl Strategy<Value = DiskSpeed> {
     prop_oneof![3 => Just(DiskSpeed::Fast), 1 => Just(DiskSpeed::Slow), 1 => Just(DiskSpeed::Busy)]
 }
 
-pub fn honest_step() -> impl Strategy<Value = Step> {
+pub(crate) fn honest_step() -> impl Strategy<Value = Step> {
     prop_oneof![
         20 => any::<u16>().prop_map(Step::Deliver),
         // The oldest message, since real networks mostly preserve order.
@@ -125,7 +125,7 @@ pub fn honest_step() -> impl Strategy<Value = Step> {
 
 /// The initial cluster of a run.
 #[derive(Clone, Debug)]
-pub struct ClusterSpec {
+pub(crate) struct ClusterSpec {
     members: u8,
     spares: u8,
     /// Each server's rules, from S1 on. The last element also applies to all further servers.
@@ -149,7 +149,7 @@ fn safe_rules() -> impl Strategy<Value = Rules> {
 }
 
 /// Generates clusters, mostly with the same rules on all servers.
-pub fn cluster_spec() -> impl Strategy<Value = ClusterSpec> {
+pub(crate) fn cluster_spec() -> impl Strategy<Value = ClusterSpec> {
     let rules = prop_oneof![
         6 => prop::collection::vec(safe_rules(), 1),
         1 => prop::collection::vec(safe_rules(), 5),
@@ -163,13 +163,13 @@ pub fn cluster_spec() -> impl Strategy<Value = ClusterSpec> {
 }
 
 /// Generates clusters with signatures on, in which the end of a log must not move backwards.
-pub fn cluster_spec_with_signatures() -> impl Strategy<Value = ClusterSpec> {
+pub(crate) fn cluster_spec_with_signatures() -> impl Strategy<Value = ClusterSpec> {
     let rules = safe_rules().prop_map(|rules| vec![rules.with(Rule::Signatures)]);
     (cluster_spec(), rules).prop_map(|(spec, rules)| ClusterSpec { rules, ..spec })
 }
 
 /// Generates clusters in which one of the core's rules is off on all servers.
-pub fn cluster_spec_with_a_rule_off() -> impl Strategy<Value = ClusterSpec> {
+pub(crate) fn cluster_spec_with_a_rule_off() -> impl Strategy<Value = ClusterSpec> {
     const CORE_RULES: [Rule; 9] = [
         Rule::ElectionRestriction,
         Rule::CommitCurrentTerm,
@@ -210,17 +210,17 @@ fn build_cluster(spec: &ClusterSpec, seed: u64) -> Cluster {
 }
 
 /// Executes steps. The step count gives entries and reads unique names.
-pub struct Run {
+pub(crate) struct Run {
     pub cluster: Cluster,
     steps: u64,
 }
 
 impl Run {
-    pub fn new(spec: &ClusterSpec, seed: u64) -> Self {
+    pub(crate) fn new(spec: &ClusterSpec, seed: u64) -> Self {
         Self { cluster: build_cluster(spec, seed), steps: 0 }
     }
 
-    pub fn server(&self, number: u8) -> ServerId {
+    pub(crate) fn server(&self, number: u8) -> ServerId {
         let count = self.cluster.servers.len() as u8;
         ServerId::new(number % count + 1).expect("a server of the cluster")
     }
@@ -266,7 +266,7 @@ impl Run {
         usize::from(number).checked_rem(self.cluster.network.len())
     }
 
-    pub fn take(&mut self, step: Step) {
+    pub(crate) fn take(&mut self, step: Step) {
         self.steps += 1;
         let cluster = &mut self.cluster;
         match step {
@@ -375,7 +375,7 @@ impl Run {
 
     /// Heals all faults and checks liveness: a leader is elected, commits a proposal and serves
     /// local and forwarded reads, and all members apply the whole log.
-    pub fn assert_recovers(&mut self) {
+    pub(crate) fn assert_recovers(&mut self) {
         let cluster = &mut self.cluster;
         // Wait for old messages, which may still depose a leader.
         let calm = cluster.now + Span::ms(1000);

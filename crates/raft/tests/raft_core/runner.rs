@@ -10,12 +10,12 @@ use raftbank_raft::{Config, HardState, Message, Position, ReadId, RequestVote};
 use std::error::Error;
 
 /// Runs one script.
-pub struct ScriptRunner {
+pub(crate) struct ScriptRunner {
     cluster: Cluster,
 }
 
 impl ScriptRunner {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let settings = settings(3);
         Self { cluster: Cluster::new(settings, 1) }
     }

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 /// A script command.
 #[derive(goldenscript::Command)]
-pub enum Command {
+pub(crate) enum Command {
     /// Creates a cluster, optionally with other limits: `cluster 3 spares=1 entries=1 bytes=10
     /// inflight=2 chunk=8`.
     Cluster {
@@ -129,7 +129,7 @@ pub enum Command {
 }
 
 /// A non-joint membership, written `S1-S2-S3` or `S1-S2-S3 learners S4-S5`.
-pub struct Members(pub Membership);
+pub(crate) struct Members(pub Membership);
 
 impl FromStr for Members {
     type Err = String;

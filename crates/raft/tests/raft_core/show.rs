@@ -9,7 +9,7 @@ use raftbank_raft::{
     Timer, Writes,
 };
 
-pub fn entry(index: Index, entry: &Proposal) -> String {
+pub(crate) fn entry(index: Index, entry: &Proposal) -> String {
     format!("{index}@{} {}", entry.term, entry.name)
 }
 
@@ -27,7 +27,7 @@ fn snapshot(snapshot: &Snapshot) -> String {
     format!("a snapshot up to {}@{}", snapshot.last.index, snapshot.last.term)
 }
 
-pub fn disk(disk: &Disk) -> String {
+pub(crate) fn disk(disk: &Disk) -> String {
     let indexed =
         disk.log.iter().zip(disk.base().0 + 1..).map(|(proposal, index)| (Index(index), proposal));
     let mut state = hard_state(&disk.hard_state);
@@ -43,7 +43,7 @@ pub fn disk(disk: &Disk) -> String {
 
 /// Formats the writes to a disk whose hard state is `before`. The commit index is left out; it is
 /// shown when a server starts.
-pub fn writes(writes: &Writes<Proposal>, before: HardState) -> String {
+pub(crate) fn writes(writes: &Writes<Proposal>, before: HardState) -> String {
     let mut parts = Vec::new();
     let has_changed = |state: &&HardState| (state.term, state.vote) != (before.term, before.vote);
     parts.extend(writes.hard_state.as_ref().filter(has_changed).map(hard_state));
@@ -53,7 +53,7 @@ pub fn writes(writes: &Writes<Proposal>, before: HardState) -> String {
     parts.join(", ")
 }
 
-pub fn envelope(envelope: &Envelope) -> String {
+pub(crate) fn envelope(envelope: &Envelope) -> String {
     let Envelope { number, from, to, message } = envelope;
     format!("#{number} {from}→{to} {}", self::message(message))
 }
@@ -126,7 +126,7 @@ fn message(message: &Message<Proposal>) -> String {
 }
 
 /// Formats a server's state as one line.
-pub fn server(id: ServerId, raft: Option<&Raft<Proposal>>, stored: &Disk) -> String {
+pub(crate) fn server(id: ServerId, raft: Option<&Raft<Proposal>>, stored: &Disk) -> String {
     let Some(raft) = raft else { return format!("{id} is down, with {}", disk(stored)) };
     let role = raft.role();
     let term = raft.term();
@@ -144,7 +144,7 @@ pub fn server(id: ServerId, raft: Option<&Raft<Proposal>>, stored: &Disk) -> Str
 }
 
 /// Formats a server's timers, round, received votes and durable hard state, one line each.
-pub fn details(raft: &Raft<Proposal>) -> Vec<String> {
+pub(crate) fn details(raft: &Raft<Proposal>) -> Vec<String> {
     let id = raft.id();
     let timer = |name: &str, timer: Option<Timer>| {
         let Timer { armed, deadline } = timer?;
@@ -164,7 +164,7 @@ pub fn details(raft: &Raft<Proposal>) -> Vec<String> {
 }
 
 /// Formats the stage that a read from server `of` has on server `at`.
-pub fn stage(at: &Raft<Proposal>, of: ServerId, read: ReadId) -> Option<String> {
+pub(crate) fn stage(at: &Raft<Proposal>, of: ServerId, read: ReadId) -> Option<String> {
     let stage = if at.id() == of { at.read_stage(read)? } else { at.read_stage_of(of, read)? };
     let stage = match stage {
         ReadStage::Waiting(None) => "waits".to_owned(),
@@ -177,7 +177,7 @@ pub fn stage(at: &Raft<Proposal>, of: ServerId, read: ReadId) -> Option<String> 
 }
 
 /// Formats a leader's replication progress for a follower.
-pub fn progress(leader: &Raft<Proposal>, peer: ServerId) -> Option<String> {
+pub(crate) fn progress(leader: &Raft<Proposal>, peer: ServerId) -> Option<String> {
     let progress = leader.progress(peer)?;
     let (matched, next) = (progress.match_index(), progress.next_index());
     let flow = match progress.flow() {
@@ -191,7 +191,7 @@ pub fn progress(leader: &Raft<Proposal>, peer: ServerId) -> Option<String> {
 }
 
 /// The parts of a server's state whose changes are printed.
-pub struct Observed {
+pub(crate) struct Observed {
     role: Role,
     term: Term,
     leader: Option<ServerId>,
@@ -201,7 +201,7 @@ pub struct Observed {
 }
 
 impl Observed {
-    pub fn of(raft: &Raft<Proposal>) -> Self {
+    pub(crate) fn of(raft: &Raft<Proposal>) -> Self {
         Self {
             role: raft.role(),
             term: raft.term(),
@@ -213,7 +213,7 @@ impl Observed {
     }
 
     /// Appends a line for each difference between this state and the server's current one.
-    pub fn changes(&self, raft: &Raft<Proposal>, trace: &mut Vec<String>) {
+    pub(crate) fn changes(&self, raft: &Raft<Proposal>, trace: &mut Vec<String>) {
         let now = Self::of(raft);
         let id = raft.id();
         if (now.role, now.term) != (self.role, self.term) {

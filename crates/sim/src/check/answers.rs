@@ -42,17 +42,17 @@ pub(super) struct RecordedRequest {
 }
 
 impl Answers {
-    pub fn is_repeated(&self, id: RequestId) -> bool {
+    pub(super) fn is_repeated(&self, id: RequestId) -> bool {
         self.recorded.get(&id).is_some_and(|request| request.was_answered)
     }
 
     /// Records that a new request has the id of an earlier one.
-    pub fn number_reused(&mut self, id: RequestId) {
+    pub(super) fn number_reused(&mut self, id: RequestId) {
         self.reused.insert(id);
     }
 
     /// Records that the requests in a block may have outcomes from now on.
-    pub fn mined(&mut self, block: &Block) {
+    pub(super) fn mined(&mut self, block: &Block) {
         for transaction in &block.body().transactions {
             self.reused.remove(&transaction.id);
         }
@@ -60,7 +60,7 @@ impl Answers {
 
     /// Checks that the outcome of a request from a record is unknown only if none of these servers
     /// still has the applied block with that transfer.
-    pub fn called_unknown<'a>(
+    pub(super) fn called_unknown<'a>(
         &self,
         violations: &mut Violations,
         id: RequestId,
@@ -84,7 +84,7 @@ impl Answers {
     }
 
     /// Checks a reply that a client has received. `asked` is the original operation, if known.
-    pub fn answered(
+    pub(super) fn answered(
         &mut self,
         violations: &mut Violations,
         committed: &Committed,
@@ -128,13 +128,13 @@ impl Answers {
     }
 
     /// Drops the acknowledgements below the chain's new base.
-    pub fn forget_below(&mut self, base: Index) {
+    pub(super) fn forget_below(&mut self, base: Index) {
         self.acknowledged.forget_below(&base);
     }
 
     /// Checks that a block which a server applied in place of the committed one does not contradict
     /// an acknowledged outcome.
-    pub fn contradicted(
+    pub(super) fn contradicted(
         &self,
         violations: &mut Violations,
         committed: &Committed,

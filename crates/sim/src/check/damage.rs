@@ -105,7 +105,7 @@ pub(super) struct Edits {
 impl Edits {
     /// Records an event. If it is the start of a server that may have lost data without noticing,
     /// returns that server.
-    pub fn observe(&mut self, kind: &EventKind) -> Option<ServerId> {
+    pub(super) fn observe(&mut self, kind: &EventKind) -> Option<ServerId> {
         match kind {
             EventKind::Persisted(server, writes) => {
                 let has_state =

@@ -42,7 +42,7 @@ struct Disk {
 
 impl Disks {
     /// Checks and records the state that a server has just recovered from its disk.
-    pub fn recovered(
+    pub(super) fn recovered(
         &mut self,
         violations: &mut Violations,
         committed: &Committed,
@@ -70,30 +70,35 @@ impl Disks {
     }
 
     /// Marks a server's disk as edited. Its blocks are unknown until it recovers.
-    pub fn damaged(&mut self, server: ServerId) {
+    pub(super) fn damaged(&mut self, server: ServerId) {
         self.damaged.insert(server);
         if let Some(disk) = self.disks.get_mut(&server) {
             *disk = Disk { term: disk.term, vote: disk.vote, ..Disk::default() };
         }
     }
 
-    pub fn is_damaged(&self, server: ServerId) -> bool {
+    pub(super) fn is_damaged(&self, server: ServerId) -> bool {
         self.damaged.contains(&server)
     }
 
     /// Returns the blocks on a server's disk, if the disk is known.
-    pub fn copies(&self, server: ServerId) -> Option<Copies> {
+    pub(super) fn copies(&self, server: ServerId) -> Option<Copies> {
         let disk = self.disks.get(&server)?;
         Some(Copies { base: disk.base(), blocks: disk.blocks.clone() })
     }
 
     /// Forgets a disk that a repair wipes.
-    pub fn forget(&mut self, server: ServerId) {
+    pub(super) fn forget(&mut self, server: ServerId) {
         self.disks.remove(&server);
     }
 
     /// Ends a damaged server's exemption when it takes part in an election.
-    pub fn votes(&mut self, violations: &mut Violations, committed: &Committed, server: ServerId) {
+    pub(super) fn votes(
+        &mut self,
+        violations: &mut Violations,
+        committed: &Committed,
+        server: ServerId,
+    ) {
         if self.damaged.remove(&server) {
             self.check_no_quorum_lacks(violations, committed);
         }
@@ -101,7 +106,7 @@ impl Disks {
 
     /// Applies a server's durable writes. The invariants are checked after each, because a crash
     /// may fall between any two.
-    pub fn written(
+    pub(super) fn written(
         &mut self,
         violations: &mut Violations,
         committed: &Committed,
@@ -123,7 +128,7 @@ impl Disks {
     /// Checks a commit index that was written to disk, which the server will trust after a restart.
     /// The block must already be on that disk or in its snapshot, and the server must have reported
     /// it as committed.
-    pub fn check_commit_record(
+    pub(super) fn check_commit_record(
         &self,
         violations: &mut Violations,
         replica: &Replica,
@@ -145,7 +150,7 @@ impl Disks {
 
     /// Checks at the end of a sync that the blocks replaced by an earlier snapshot are gone. A full
     /// disk may interrupt a sync, but then the server stops too.
-    pub fn synced(&mut self, violations: &mut Violations, server: ServerId) {
+    pub(super) fn synced(&mut self, violations: &mut Violations, server: ServerId) {
         let Some(disk) = self.disks.get_mut(&server) else { return };
         let left = disk.obsolete.iter().find(|(_, is_old)| **is_old).map(|(height, _)| *height);
         violations.check(SoundDisk, left.is_none(), || {
@@ -159,7 +164,7 @@ impl Disks {
 
     /// Checks that newly committed blocks are on the leader's disk and on a quorum of disks.
     /// `first` is the server that reported them.
-    pub fn extended(
+    pub(super) fn extended(
         &mut self,
         violations: &mut Violations,
         committed: &Committed,
@@ -185,7 +190,7 @@ impl Disks {
     }
 
     /// Handles newly committed blocks that a server learned of from its own disk.
-    pub fn inherited(&mut self, violations: &mut Violations, committed: &Committed) {
+    pub(super) fn inherited(&mut self, violations: &mut Violations, committed: &Committed) {
         self.compare(committed);
         self.check_no_quorum_lacks(violations, committed);
     }

@@ -28,7 +28,7 @@ pub(super) struct Elections {
 
 impl Elections {
     /// Records a vote request, if the message is one.
-    pub fn record_request(&mut self, envelope: &Envelope) {
+    pub(super) fn record_request(&mut self, envelope: &Envelope) {
         if let (Endpoint::Server(candidate), Packet::Raft(Message::RequestVote(request), _)) =
             (envelope.from, &*envelope.packet)
             && !request.pre_vote
@@ -39,13 +39,13 @@ impl Elections {
     }
 
     /// Returns the last log position in a candidate's vote request, if `term` is its latest.
-    pub fn log_end(&self, candidate: ServerId, term: Term) -> Option<(Term, Index)> {
+    pub(super) fn log_end(&self, candidate: ServerId, term: Term) -> Option<(Term, Index)> {
         self.requests.get(&candidate).filter(|(of, _)| *of == term).map(|(_, end)| *end)
     }
 
     /// Records a vote that has reached its candidate. Only votes of the candidate's present term
     /// count. That need not be its highest: a repair can set a server back to the cluster's term.
-    pub fn voted(&mut self, voter: ServerId, term: Term, candidate: &Replica) {
+    pub(super) fn voted(&mut self, voter: ServerId, term: Term, candidate: &Replica) {
         if term != candidate.term {
             return;
         }
@@ -60,7 +60,7 @@ impl Elections {
     /// Checks that a new leader has the votes of a quorum of its membership, and that this term had
     /// no leader before. Even the same server must not win twice, because it could then mine
     /// different blocks in one term.
-    pub fn won(&mut self, violations: &mut Violations, winner: &Replica) {
+    pub(super) fn won(&mut self, violations: &mut Violations, winner: &Replica) {
         let Replica { id, term, log, .. } = winner;
         let previous = self.leaders.get(term).copied();
         let votes = self.votes.get(id).filter(|(of, _)| of == term);

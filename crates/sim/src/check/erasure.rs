@@ -33,7 +33,13 @@ pub(super) struct Erasures {
 
 impl Erasures {
     /// Records an edit of a key.
-    pub fn edited(&mut self, disks: &Disks, server: ServerId, key: &str, value: Option<&str>) {
+    pub(super) fn edited(
+        &mut self,
+        disks: &Disks,
+        server: ServerId,
+        key: &str,
+        value: Option<&str>,
+    ) {
         self.erasing = None;
         let copies = self.changed.entry(server).or_insert_with(|| disks.copies(server));
         let (Some(copies), Ok(key)) = (copies, key.parse()) else { return };
@@ -51,14 +57,14 @@ impl Erasures {
     }
 
     /// Records that a repair removes keys from a disk.
-    pub fn erases(&mut self, disks: &Disks, server: ServerId) {
+    pub(super) fn erases(&mut self, disks: &Disks, server: ServerId) {
         self.changed.entry(server).or_insert_with(|| disks.copies(server));
         self.erasing = Some(server);
     }
 
     /// Checks that the repair of a server that has just started erased no last copy. `servers`
     /// lists all servers.
-    pub fn recovered(
+    pub(super) fn recovered(
         &mut self,
         violations: &mut Violations,
         (committed, disks): (&Committed, &Disks),

@@ -32,12 +32,12 @@ pub(super) struct Evidence<'a> {
 }
 
 impl Forks {
-    pub fn learn(&mut self, block: &Block) {
+    pub(super) fn learn(&mut self, block: &Block) {
         self.blocks.entry((block.height(), block.hash())).or_insert_with(|| block.clone());
     }
 
     /// Records the term of a lie that consists of two votes or of two mined blocks.
-    pub fn record_lie(&mut self, lie: &Lie) {
+    pub(super) fn record_lie(&mut self, lie: &Lie) {
         match lie.texts {
             [Text::Vote { term, .. }, Text::Vote { .. }] => _ = self.equivocations.insert(term),
             [Text::Block(block), Text::Block(_)] => _ = self.equivocations.insert(block.term),
@@ -45,7 +45,7 @@ impl Forks {
         }
     }
 
-    pub fn forget_below(&mut self, height: Index) {
+    pub(super) fn forget_below(&mut self, height: Index) {
         self.blocks.forget_below(&(height, Hash::ZERO));
         let oldest = self.blocks.values().map(Block::term).min().unwrap_or_default();
         self.equivocations.retain(|term| *term >= oldest);
@@ -53,7 +53,7 @@ impl Forks {
 
     /// Returns whether a lie explains that two blocks at this index are both committed, or `None`
     /// if blocks between them and their common ancestor are unknown.
-    pub fn is_explained(
+    pub(super) fn is_explained(
         &self,
         height: Index,
         hashes: [Hash; 2],

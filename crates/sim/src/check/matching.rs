@@ -27,7 +27,7 @@ struct SharedEntry {
 impl LogEntries {
     /// Checks and records a block appended to a server's log. Returns another log's copy of it, if
     /// one has the same prefix.
-    pub fn hold(
+    pub(super) fn hold(
         &mut self,
         violations: &mut Violations,
         server: ServerId,
@@ -60,7 +60,12 @@ impl LogEntries {
     }
 
     /// Records that a block has left a server's log.
-    pub fn release(&mut self, server: ServerId, (height, prefix): (Index, Prefix), term: Term) {
+    pub(super) fn release(
+        &mut self,
+        server: ServerId,
+        (height, prefix): (Index, Prefix),
+        term: Term,
+    ) {
         let key = (height, term, prefix);
         let shared = self.held.get_mut(&key).expect("every log entry is recorded");
         shared.holders.remove(server);

@@ -46,7 +46,7 @@ pub(super) struct MemberRequests {
 
 impl MemberRequests {
     /// Records a repair that began before this run, and the seat that its order names.
-    pub fn inherit_repair(&mut self, server: ServerId, seat: Option<Seat>) {
+    pub(super) fn inherit_repair(&mut self, server: ServerId, seat: Option<Seat>) {
         self.under_repair.insert(server);
         self.inherited.insert(server);
         self.raise_claim(server, seat.unwrap_or(Seat::Learner));
@@ -54,21 +54,21 @@ impl MemberRequests {
 
     /// Records a reload, where a new run continues from this run's disks. No request is retried
     /// across it.
-    pub fn reloaded(&mut self) {
+    pub(super) fn reloaded(&mut self) {
         self.latest = None;
         self.inherited = self.under_repair.difference(&self.repaired).copied().collect();
     }
 
     /// Records a repair request. Runs of engine revision 2 make even a non-member a learner in
     /// order to send it the log, so the server is entitled to that seat.
-    pub fn repair_requested(&mut self, server: ServerId) {
+    pub(super) fn repair_requested(&mut self, server: ServerId) {
         self.order_changed(server, true);
         self.inherited.remove(&server);
         self.raise_claim(server, Seat::Learner);
     }
 
     /// Records that a repair has written its order, or removed it.
-    pub fn order_changed(&mut self, server: ServerId, has_order: bool) {
+    pub(super) fn order_changed(&mut self, server: ServerId, has_order: bool) {
         if has_order {
             self.under_repair.insert(server);
             self.repaired.remove(&server);
@@ -79,7 +79,12 @@ impl MemberRequests {
     }
 
     /// Records a request for a membership change.
-    pub fn requested(&mut self, committed: &Committed, members: &Membership, has_cause: bool) {
+    pub(super) fn requested(
+        &mut self,
+        committed: &Committed,
+        members: &Membership,
+        has_cause: bool,
+    ) {
         // A retry of the latest justified request needs no new justification.
         let is_repeated = self.latest.replace(members.clone()).as_ref() == Some(members);
         if is_repeated && has_cause && self.justified.back() == Some(members) {
@@ -130,7 +135,7 @@ impl MemberRequests {
     }
 
     /// Records a block that was mined on a log whose membership was `before`.
-    pub fn mined(&mut self, block: &Block, before: &Membership) {
+    pub(super) fn mined(&mut self, block: &Block, before: &Membership) {
         let Some(members) = block.body().membership.as_ref().map(Membership::settled) else {
             return;
         };
@@ -141,7 +146,7 @@ impl MemberRequests {
     }
 
     /// Checks a block that has just been committed.
-    pub fn committed(&mut self, violations: &mut Violations, block: &Block) {
+    pub(super) fn committed(&mut self, violations: &mut Violations, block: &Block) {
         let Some(members) = block.body().membership.as_ref().map(Membership::settled) else {
             return;
         };

@@ -48,7 +48,7 @@ struct ModelSession {
 }
 
 impl Replay {
-    pub fn new(opening: &Ledger) -> Self {
+    pub(super) fn new(opening: &Ledger) -> Self {
         let balances = opening.balances().iter();
         let balances: Map<_, _> =
             balances.map(|(account, balance)| (*account, u128::from(*balance))).collect();
@@ -59,7 +59,7 @@ impl Replay {
     }
 
     /// Continues from the ledger of a snapshot from an earlier run, trusting its sessions.
-    pub fn adopt(&mut self, ledger: &Ledger) {
+    pub(super) fn adopt(&mut self, ledger: &Ledger) {
         let balances = ledger.balances().iter();
         self.balances = balances.map(|(account, held)| (*account, u128::from(*held))).collect();
         for (id, recorded) in remembered(ledger) {
@@ -71,23 +71,23 @@ impl Replay {
     }
 
     /// Returns the index at which a request first took effect.
-    pub fn index_of(&self, request: RequestId) -> Option<Index> {
+    pub(super) fn index_of(&self, request: RequestId) -> Option<Index> {
         self.indexes.get(&request.client)?.get(&request.seq).copied()
     }
 
     /// Records the index of a request, unless an earlier one is known.
-    pub fn took_effect(&mut self, request: RequestId, height: Index) {
+    pub(super) fn took_effect(&mut self, request: RequestId, height: Index) {
         self.indexes.entry(request.client).or_default().entry(request.seq).or_insert(height);
     }
 
     /// Returns whether the client has acknowledged the reply to this request.
-    pub fn is_acknowledged(&self, request: RequestId) -> bool {
+    pub(super) fn is_acknowledged(&self, request: RequestId) -> bool {
         let session = self.sessions.get(&request.client.account());
         session.is_some_and(|session| request.seq < session.answered_below)
     }
 
     /// Drops the indexes of acknowledged requests up to a block that has left the kept window.
-    pub fn forget(&mut self, block: &Block) {
+    pub(super) fn forget(&mut self, block: &Block) {
         for transaction in &block.body().transactions {
             let client = transaction.id.client;
             let Some(indexes) = self.indexes.get(&client) else { continue };
@@ -100,13 +100,13 @@ impl Replay {
     }
 
     /// Returns the current balances.
-    pub fn balances(&self) -> Balances {
+    pub(super) fn balances(&self) -> Balances {
         let balances = self.balances.iter();
         balances.map(|(id, balance)| (*id, u64::try_from(*balance).unwrap_or(u64::MAX))).collect()
     }
 
     /// Executes the block at an index, and checks its recorded outcomes and state root.
-    pub fn execute(&mut self, violations: &mut Violations, height: Index, block: &Block) {
+    pub(super) fn execute(&mut self, violations: &mut Violations, height: Index, block: &Block) {
         for (transaction, stated) in block.receipts() {
             let id = transaction.id;
             let previous = self.index_of(id);

@@ -24,7 +24,7 @@ pub(super) struct PhantomReads {
 
 impl PhantomReads {
     /// Checks that no leader that could answer a balance check lacks a committed payment.
-    pub fn check(
+    pub(super) fn check(
         &mut self,
         violations: &mut Violations,
         committed: &Committed,

@@ -18,15 +18,15 @@ pub(super) struct Prefix([u8; 32]);
 
 impl Prefix {
     /// The minimum value, for range queries.
-    pub const LEAST: Self = Self([0; 32]);
+    pub(super) const LEAST: Self = Self([0; 32]);
 
     /// Returns the prefix hash of a chain that consists of this block alone.
-    pub fn of(genesis: &Block) -> Self {
+    pub(super) fn of(genesis: &Block) -> Self {
         Self(genesis.hash().0)
     }
 
     /// Extends the prefix by one block.
-    pub fn then(self, block: Hash) -> Self {
+    pub(super) fn then(self, block: Hash) -> Self {
         let mut digest = Sha256::new();
         digest.update(self.0);
         digest.update(block.0);
@@ -64,7 +64,7 @@ pub(super) struct Replica {
 }
 
 impl Replica {
-    pub fn new(id: ServerId, genesis: &Block, membership: &Membership) -> Self {
+    pub(super) fn new(id: ServerId, genesis: &Block, membership: &Membership) -> Self {
         Self {
             id,
             role: Role::Down,
@@ -80,7 +80,7 @@ impl Replica {
 
     /// Resets the volatile state for a restart. Only the snapshot is known to be committed, and
     /// later blocks are applied again.
-    pub fn restart(&mut self, term: Term) {
+    pub(super) fn restart(&mut self, term: Term) {
         self.role = Role::Follower;
         self.has_started = true;
         self.term = term;
@@ -88,7 +88,7 @@ impl Replica {
         self.applied = self.log.base();
     }
 
-    pub fn leads(&self) -> bool {
+    pub(super) fn leads(&self) -> bool {
         self.role == Role::Leader
     }
 }
@@ -114,54 +114,54 @@ pub(super) struct Entry {
 
 impl Log {
     /// Creates an empty log that starts after `block`.
-    pub fn after(block: Block, prefix: Prefix, initial_members: Membership) -> Self {
+    pub(super) fn after(block: Block, prefix: Prefix, initial_members: Membership) -> Self {
         let before = Entry { block, prefix };
         Self { before, entries: VecDeque::new(), initial_members, changes: VecDeque::new() }
     }
 
     /// Returns the effective membership: the last one in the log, committed or not (dissertation
     /// §4.1).
-    pub fn membership(&self) -> &Membership {
+    pub(super) fn membership(&self) -> &Membership {
         self.changes.back().map_or(&self.initial_members, |(_, membership)| membership)
     }
 
     /// Returns the index of the last block that changes the membership.
-    pub fn last_change(&self) -> Option<Index> {
+    pub(super) fn last_change(&self) -> Option<Index> {
         self.changes.back().map(|(height, _)| *height)
     }
 
     /// Returns the index of the block before the first entry.
-    pub fn base(&self) -> Index {
+    pub(super) fn base(&self) -> Index {
         self.before.block.height()
     }
 
-    pub fn last(&self) -> Index {
+    pub(super) fn last(&self) -> Index {
         Index(self.base().0.saturating_add(self.entries.len() as u64))
     }
 
     /// Returns the last entry, or the base if the log is empty.
-    pub fn tip(&self) -> &Entry {
+    pub(super) fn tip(&self) -> &Entry {
         self.entries.back().unwrap_or(&self.before)
     }
 
-    pub fn get(&self, height: Index) -> Option<&Entry> {
+    pub(super) fn get(&self, height: Index) -> Option<&Entry> {
         let above = height.0.checked_sub(self.base().0)?;
         self.entries.get(usize::try_from(above.checked_sub(1)?).ok()?)
     }
 
     /// Returns the entry at an index, including the base.
-    pub fn at(&self, height: Index) -> Option<&Entry> {
+    pub(super) fn at(&self, height: Index) -> Option<&Entry> {
         if height == self.base() { Some(&self.before) } else { self.get(height) }
     }
 
     /// Returns whether the log has this prefix hash at an index. Indexes below the base were
     /// compared when the snapshot was taken.
-    pub fn holds(&self, height: Index, prefix: Option<Prefix>) -> bool {
+    pub(super) fn holds(&self, height: Index, prefix: Option<Prefix>) -> bool {
         height < self.base() || self.at(height).map(|entry| entry.prefix) == prefix
     }
 
     /// Appends a block. `anchor` overrides its prefix hash.
-    pub fn push(&mut self, block: Block, anchor: Option<Prefix>) -> &Entry {
+    pub(super) fn push(&mut self, block: Block, anchor: Option<Prefix>) -> &Entry {
         let prefix = anchor.unwrap_or_else(|| self.tip().prefix.then(block.hash()));
         if let Some(membership) = &block.body().membership {
             self.changes.push_back((self.last().next(), membership.clone()));
@@ -171,14 +171,14 @@ impl Log {
     }
 
     /// Removes the last block.
-    pub fn pop(&mut self) -> Option<Entry> {
+    pub(super) fn pop(&mut self) -> Option<Entry> {
         let height = self.last();
         self.changes.pop_back_if(|(at, _)| *at == height);
         self.entries.pop_back()
     }
 
     /// Removes the first block, which becomes the base.
-    pub fn pop_first(&mut self) -> Option<Entry> {
+    pub(super) fn pop_first(&mut self) -> Option<Entry> {
         let first = self.entries.pop_front()?;
         let height = self.base().next();
         if let Some((_, membership)) = self.changes.pop_front_if(|(at, _)| *at == height) {
@@ -189,7 +189,7 @@ impl Log {
     }
 
     /// Returns the index up to which `blocks`, which start after the same base, match this log.
-    pub fn shared_with(&self, blocks: &[Block]) -> Index {
+    pub(super) fn shared_with(&self, blocks: &[Block]) -> Index {
         let pairs = self.entries.iter().zip(blocks);
         let same = pairs.take_while(|(entry, block)| entry.block.hash() == block.hash());
         Index(self.base().0.saturating_add(same.count() as u64))

@@ -34,12 +34,12 @@ pub(super) struct TestTrace {
 
 impl TestTrace {
     /// Starts a trace of a bank at difficulty 0, in which Alice, Bob and Carol have 100 each.
-    pub fn new() -> Self {
+    pub(super) fn new() -> Self {
         Self::with_difficulty(0)
     }
 
     /// Like [`Self::new`], at the given difficulty.
-    pub fn with_difficulty(difficulty: u8) -> Self {
+    pub(super) fn with_difficulty(difficulty: u8) -> Self {
         let opening = AccountId::first(3).zip(OPENING).collect();
         let opening = Ledger::open(&opening).expect("a bank");
         let genesis = chain::genesis(&opening);
@@ -50,7 +50,7 @@ impl TestTrace {
     }
 
     /// Starts a trace in which S1 leads term 1 and has applied one block with these receipts.
-    pub fn after_first_block(receipts: &[Receipt], balances: [u64; 3]) -> (Self, Block) {
+    pub(super) fn after_first_block(receipts: &[Receipt], balances: [u64; 3]) -> (Self, Block) {
         let mut trace = Self::new();
         let first = block(&trace.genesis, 1, receipts);
         trace.asked(receipts);
@@ -62,7 +62,7 @@ impl TestTrace {
 
     /// Starts a trace in which S1's first block sets this membership. S1 commits it once it is on
     /// the disks of `holders`.
-    pub fn with_members(membership: &Membership, holders: &[u8]) -> Self {
+    pub(super) fn with_members(membership: &Membership, holders: &[u8]) -> Self {
         let mut trace = Self::new();
         let first = block_with_members(&trace.genesis, 1, &[], Some(membership.clone()));
         for id in membership.all() {
@@ -76,25 +76,25 @@ impl TestTrace {
         trace
     }
 
-    pub fn event(&mut self, what: EventKind) -> &mut Self {
+    pub(super) fn event(&mut self, what: EventKind) -> &mut Self {
         self.events += 1;
         let (id, at) = (EventId(self.events), Time(self.events * 1000));
         self.checkers.observe(&Event { id, at, cause: None, what });
         self
     }
 
-    pub fn fact(&mut self, server: u8, fact: Fact) -> &mut Self {
+    pub(super) fn fact(&mut self, server: u8, fact: Fact) -> &mut Self {
         self.event(EventKind::Server(self::server(server), fact))
     }
 
-    pub fn recovers(&mut self, server: u8, term: u64, blocks: &[&Block]) -> &mut Self {
+    pub(super) fn recovers(&mut self, server: u8, term: u64, blocks: &[&Block]) -> &mut Self {
         let blocks = blocks.iter().map(|block| (*block).clone()).collect();
         self.terms.insert(server, Term(term));
         self.fact(server, Fact::Recovered { term: Term(term), vote: None, snapshot: None, blocks })
     }
 
     /// Starts a server from a snapshot and the blocks after it.
-    pub fn recovers_from(
+    pub(super) fn recovers_from(
         &mut self,
         server: u8,
         term: u64,
@@ -108,13 +108,13 @@ impl TestTrace {
     }
 
     /// Elects a server with the votes of all others.
-    pub fn leads(&mut self, server: u8, term: u64) -> &mut Self {
+    pub(super) fn leads(&mut self, server: u8, term: u64) -> &mut Self {
         let others: Vec<u8> = (1..=5).filter(|other| *other != server).collect();
         self.wins(server, term, &others)
     }
 
     /// Elects a server with the votes of `voters`.
-    pub fn wins(&mut self, server: u8, term: u64, voters: &[u8]) -> &mut Self {
+    pub(super) fn wins(&mut self, server: u8, term: u64, voters: &[u8]) -> &mut Self {
         self.fact(server, Fact::BecameCandidate(Term(term)));
         for voter in voters {
             self.event(EventKind::Arrived(vote(*voter, term, server)));
@@ -123,19 +123,19 @@ impl TestTrace {
     }
 
     /// Sends a vote.
-    pub fn votes(&mut self, voter: u8, term: u64, candidate: u8) -> &mut Self {
+    pub(super) fn votes(&mut self, voter: u8, term: u64, candidate: u8) -> &mut Self {
         self.event(EventKind::Sent(vote(voter, term, candidate)))
     }
 
-    pub fn follows(&mut self, server: u8, term: u64) -> &mut Self {
+    pub(super) fn follows(&mut self, server: u8, term: u64) -> &mut Self {
         self.fact(server, Fact::BecameFollower(Term(term), None))
     }
 
-    pub fn crashes(&mut self, server: u8) -> &mut Self {
+    pub(super) fn crashes(&mut self, server: u8) -> &mut Self {
         self.event(EventKind::Crashed { server: self::server(server), kept: [].into(), lost: 0 })
     }
 
-    pub fn appends(&mut self, server: u8, blocks: &[&Block]) -> &mut Self {
+    pub(super) fn appends(&mut self, server: u8, blocks: &[&Block]) -> &mut Self {
         for block in blocks {
             self.fact(server, Fact::Appended((*block).clone()));
         }
@@ -143,7 +143,7 @@ impl TestTrace {
     }
 
     /// Makes blocks durable on a server's disk, each preceded by its term if that is new.
-    pub fn persists(&mut self, server: u8, blocks: &[&Block]) -> &mut Self {
+    pub(super) fn persists(&mut self, server: u8, blocks: &[&Block]) -> &mut Self {
         let mut records = Vec::new();
         for block in blocks {
             let (height, term, hash) = (block.height(), block.term(), block.hash());
@@ -156,26 +156,26 @@ impl TestTrace {
     }
 
     /// Makes writes durable on a server's disk.
-    pub fn writes(&mut self, server: u8, records: &[DiskRecord]) -> &mut Self {
+    pub(super) fn writes(&mut self, server: u8, records: &[DiskRecord]) -> &mut Self {
         self.event(EventKind::Persisted(self::server(server), records.into()))
     }
 
-    pub fn truncates(&mut self, server: u8, from: u64) -> &mut Self {
+    pub(super) fn truncates(&mut self, server: u8, from: u64) -> &mut Self {
         self.fact(server, Fact::Truncated(Index(from)))
     }
 
-    pub fn commits(&mut self, server: u8, height: u64) -> &mut Self {
+    pub(super) fn commits(&mut self, server: u8, height: u64) -> &mut Self {
         self.fact(server, Fact::Committed(Index(height)))
     }
 
     /// Applies a block that leads to these balances of Alice, Bob and Carol.
-    pub fn applies(&mut self, server: u8, block: &Block, balances: [u64; 3]) -> &mut Self {
+    pub(super) fn applies(&mut self, server: u8, block: &Block, balances: [u64; 3]) -> &mut Self {
         let balances = AccountId::first(3).zip(balances).collect();
         self.fact(server, Fact::Applied { block: block.clone(), balances })
     }
 
     /// Submits these transfers from their clients.
-    pub fn asked(&mut self, receipts: &[Receipt]) -> &mut Self {
+    pub(super) fn asked(&mut self, receipts: &[Receipt]) -> &mut Self {
         for (transaction, _) in receipts {
             self.submits(transaction.to_request());
         }
@@ -183,7 +183,7 @@ impl TestTrace {
     }
 
     /// Submits a balance check.
-    pub fn asks_balance(&mut self, client: u8, seq: u64) -> &mut Self {
+    pub(super) fn asks_balance(&mut self, client: u8, seq: u64) -> &mut Self {
         let (id, operation) = (request(client, seq), Operation::Balance);
         self.submits(Request { id, lowest_unanswered: 1, operation, signature: None })
     }
@@ -193,19 +193,19 @@ impl TestTrace {
         self.event(EventKind::Client(request.id.client, asked))
     }
 
-    pub fn answered(&mut self, client: u8, seq: u64, verdict: Verdict) -> &mut Self {
+    pub(super) fn answered(&mut self, client: u8, seq: u64, verdict: Verdict) -> &mut Self {
         let id = request(client, seq);
         let answer = client::Event::Answered { id, from: server(1), verdict, attempts: 1 };
         self.event(EventKind::Client(id.client, answer))
     }
 
     /// Asserts that no invariant was violated so far.
-    pub fn assert_clean(&mut self) {
+    pub(super) fn assert_clean(&mut self) {
         self.assert_violates(&[]);
     }
 
     /// Asserts that exactly these invariants were violated so far. Returns the first one's message.
-    pub fn assert_violates(&mut self, expected: &[Property]) -> String {
+    pub(super) fn assert_violates(&mut self, expected: &[Property]) -> String {
         // A pending commit index is checked only at the next event.
         self.event(EventKind::Acted(Action::Heal.into()));
         let found: Vec<_> = self.checkers.violations().collect();

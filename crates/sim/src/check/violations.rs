@@ -66,22 +66,27 @@ struct PropertyResult {
 
 impl Violations {
     /// Sets the event to which the next checks belong.
-    pub fn set_moment(&mut self, moment: Moment) {
+    pub(super) fn set_moment(&mut self, moment: Moment) {
         self.moment = moment;
     }
 
     /// Returns the event being checked.
-    pub fn event(&self) -> EventId {
+    pub(super) fn event(&self) -> EventId {
         self.moment.event
     }
 
     /// Records one check of an invariant. `describe` is called only for a violation that is kept.
-    pub fn check(&mut self, property: Property, holds: bool, describe: impl FnOnce() -> String) {
+    pub(super) fn check(
+        &mut self,
+        property: Property,
+        holds: bool,
+        describe: impl FnOnce() -> String,
+    ) {
         self.record(property, None, holds, property.needs_honesty(), describe);
     }
 
     /// Like [`Self::check`], but the caller decides whether a lie can excuse a violation.
-    pub fn check_with_excuse(
+    pub(super) fn check_with_excuse(
         &mut self,
         property: Property,
         holds: bool,
@@ -92,7 +97,7 @@ impl Violations {
     }
 
     /// Like [`Self::check`], for a check about one request.
-    pub fn check_request(
+    pub(super) fn check_request(
         &mut self,
         property: Property,
         id: RequestId,
@@ -131,20 +136,20 @@ impl Violations {
 
     /// Records that a server has lied. Later violations are still recorded, but those that a lie
     /// can cause no longer indicate a bug.
-    pub fn excuse_from_now(&mut self) {
+    pub(super) fn excuse_from_now(&mut self) {
         self.has_excuse = true;
     }
 
-    pub fn has_excuse(&self) -> bool {
+    pub(super) fn has_excuse(&self) -> bool {
         self.has_excuse
     }
 
     /// Returns each invariant's first violation that no lie excuses.
-    pub fn unexcused(&self) -> impl Iterator<Item = &Violation> {
+    pub(super) fn unexcused(&self) -> impl Iterator<Item = &Violation> {
         self.results.iter().filter_map(|result| result.unexcused.as_ref())
     }
 
-    pub fn rulings(&self) -> impl Iterator<Item = Ruling<'_>> {
+    pub(super) fn rulings(&self) -> impl Iterator<Item = Ruling<'_>> {
         Property::ALL.into_iter().zip(&self.results).map(|(property, result)| Ruling {
             property,
             checked: result.checked,

@@ -75,7 +75,11 @@ impl Action {
 }
 
 /// Decodes the fields of an [`Action::Edit`].
-pub fn decode_edit<'a>(server: ServerId, key: &'a str, value: Option<&'a str>) -> ActionKind<'a> {
+pub(crate) fn decode_edit<'a>(
+    server: ServerId,
+    key: &'a str,
+    value: Option<&'a str>,
+) -> ActionKind<'a> {
     let plain = ActionKind::Edit { server, key: key.strip_prefix(ESCAPE).unwrap_or(key), value };
     encoded(server, key, value).unwrap_or(plain)
 }

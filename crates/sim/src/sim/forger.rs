@@ -59,7 +59,12 @@ enum Flaw {
 impl Forger {
     /// Collects the signature in a message to the liar. After a vote, it may return a forged block
     /// to send back.
-    pub fn collect(&mut self, server: &Server, from: ServerId, packet: &Packet) -> Option<Packet> {
+    pub(super) fn collect(
+        &mut self,
+        server: &Server,
+        from: ServerId,
+        packet: &Packet,
+    ) -> Option<Packet> {
         match packet {
             Packet::Raft(Message::AppendEntriesReply(reply), MessageProof::Answer(answer)) => {
                 self.answers.insert(from, (reply.term, *answer));
@@ -78,7 +83,7 @@ impl Forger {
     }
 
     /// Returns the forgeries to send along with a leader's output.
-    pub fn forge_for_output(
+    pub(super) fn forge_for_output(
         &mut self,
         server: &Server,
         output: &Output,

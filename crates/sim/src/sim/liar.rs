@@ -94,7 +94,7 @@ impl Node {
 
 impl Liar {
     /// Resets everything but the tricks, when the server goes down.
-    pub fn go_down(&mut self) {
+    pub(super) fn go_down(&mut self) {
         *self = Self { tricks: std::mem::take(&mut self.tricks), ..Self::default() };
     }
 

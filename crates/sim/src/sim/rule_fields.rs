@@ -19,12 +19,12 @@ struct RuleFields {
     identity: Option<Identity>,
 }
 
-pub fn serialize<S: Serializer>(rules: &Rules, serializer: S) -> Result<S::Ok, S::Error> {
+pub(super) fn serialize<S: Serializer>(rules: &Rules, serializer: S) -> Result<S::Ok, S::Error> {
     RuleFields { rules: *rules, revision: Some(rules.revision), identity: rules.identity }
         .serialize(serializer)
 }
 
-pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rules, D::Error> {
+pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rules, D::Error> {
     let RuleFields { mut rules, revision, identity } = RuleFields::deserialize(deserializer)?;
     rules.revision = revision.unwrap_or(Revision::UNSTATED);
     rules.identity = identity;

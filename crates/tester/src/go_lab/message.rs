@@ -91,13 +91,13 @@ pub(super) struct Reply {
 }
 
 impl Request {
-    pub fn decode(method: &str, bytes: &[u8]) -> Self {
+    pub(super) fn decode(method: &str, bytes: &[u8]) -> Self {
         Self::new(method, &gob::decode(bytes).unwrap_or(Value::Nil))
     }
 
     /// Classifies a request by its fields, provided that the method's name does not contradict
     /// them.
-    pub fn new(method: &str, value: &Value) -> Self {
+    pub(super) fn new(method: &str, value: &Value) -> Self {
         let method = excerpt(method.rsplit('.').next().unwrap_or(method));
         let (fields, name) = (flatten(value), method.to_lowercase());
         let payload: Vec<_> =
@@ -129,16 +129,16 @@ impl Request {
         Self { text, method, term, has_negative_last_term, kind }
     }
 
-    pub fn is_vote(&self) -> bool {
+    pub(super) fn is_vote(&self) -> bool {
         matches!(self.kind, Kind::Vote { .. })
     }
 
     /// Whether this is an append, readable or not.
-    pub fn is_append(&self) -> bool {
+    pub(super) fn is_append(&self) -> bool {
         matches!(self.kind, Kind::Append(_) | Kind::OpaqueAppend { .. })
     }
 
-    pub fn append(&self) -> Option<&Append> {
+    pub(super) fn append(&self) -> Option<&Append> {
         if let Kind::Append(append) = &self.kind { Some(append) } else { None }
     }
 }
@@ -155,12 +155,12 @@ impl Append {
         Some(Self { previous, entries: entries.collect::<Option<_>>()?, commit })
     }
 
-    pub fn last(&self) -> Position {
+    pub(super) fn last(&self) -> Position {
         let term = self.entries.last().map_or(self.previous.term, |entry| entry.term);
         Position { index: self.previous.index + self.entries.len() as i64, term }
     }
 
-    pub fn positions(&self) -> impl Iterator<Item = (Position, Command)> {
+    pub(super) fn positions(&self) -> impl Iterator<Item = (Position, Command)> {
         let indexed = (self.previous.index + 1..).zip(&self.entries);
         indexed.map(|(index, entry)| (Position { index, term: entry.term }, entry.command))
     }
@@ -191,11 +191,11 @@ impl Entry {
 }
 
 impl Reply {
-    pub fn decode(bytes: &[u8]) -> Self {
+    pub(super) fn decode(bytes: &[u8]) -> Self {
         Self::new(&gob::decode(bytes).unwrap_or(Value::Nil))
     }
 
-    pub fn new(value: &Value) -> Self {
+    pub(super) fn new(value: &Value) -> Self {
         let fields = flatten(value);
         let (term, is_yes) = match recognise("", &fields) {
             Shape::Reply(reply) => (reply.term, Some(reply.is_yes)),

@@ -76,12 +76,12 @@ pub(super) struct Call {
 
 impl Call {
     /// Whether the reply is certainly a yes. A caller ignores a yes from a later term.
-    pub fn is_accepted(&self) -> bool {
+    pub(super) fn is_accepted(&self) -> bool {
         let Some(reply) = &self.reply else { return false };
         reply.is_yes == Some(true) && reply.term <= self.request.term
     }
 
-    pub fn is_refused(&self) -> bool {
+    pub(super) fn is_refused(&self) -> bool {
         self.reply.as_ref().is_some_and(|reply| reply.is_yes == Some(false))
     }
 }

@@ -50,7 +50,7 @@ pub(super) enum Match {
 pub(super) struct Inbox(VecDeque<Pending>);
 
 impl Inbox {
-    pub fn push(&mut self, request: Pending) {
+    pub(super) fn push(&mut self, request: Pending) {
         if self.0.len() == MAX_PENDING {
             self.0.pop_front();
         }
@@ -58,22 +58,22 @@ impl Inbox {
     }
 
     /// Removes the latest request that fits.
-    pub fn remove(&mut self, fits: impl Fn(&Pending) -> bool) -> Option<Pending> {
+    pub(super) fn remove(&mut self, fits: impl Fn(&Pending) -> bool) -> Option<Pending> {
         self.0.remove(self.0.iter().rposition(fits)?)
     }
 
-    pub fn turn_votes_into_pre_votes(&mut self) {
+    pub(super) fn turn_votes_into_pre_votes(&mut self) {
         for pending in self.0.iter_mut().filter(|pending| pending.request == Request::Vote) {
             pending.request = Request::PreVote;
         }
     }
 
-    pub fn forget_pre_votes(&mut self) {
+    pub(super) fn forget_pre_votes(&mut self) {
         self.0.retain(|pending| pending.request != Request::PreVote);
     }
 
     /// Finds and removes the request that a reply answers.
-    pub fn take(&mut self, from: Node, in_reply_to: Option<i64>, reply: Reply) -> Match {
+    pub(super) fn take(&mut self, from: Node, in_reply_to: Option<i64>, reply: Reply) -> Match {
         if in_reply_to.is_some() {
             let pending =
                 self.remove(|pending| pending.from == from && pending.msg_id == in_reply_to);

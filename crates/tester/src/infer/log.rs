@@ -28,7 +28,7 @@ pub(super) struct Catalog {
 }
 
 impl Catalog {
-    pub fn first_index(&self) -> Option<i64> {
+    pub(super) fn first_index(&self) -> Option<i64> {
         self.terms.values().map(|(index, _)| *index).min()
     }
 
@@ -64,7 +64,7 @@ pub(super) struct NodeLog {
 }
 
 impl NodeLog {
-    pub fn new(node: Node) -> Self {
+    pub(super) fn new(node: Node) -> Self {
         Self {
             node,
             entries: BTreeMap::new(),
@@ -76,35 +76,35 @@ impl NodeLog {
         }
     }
 
-    pub fn has(&self, index: i64) -> bool {
+    pub(super) fn has(&self, index: i64) -> bool {
         self.entries.contains_key(&index)
     }
 
     /// False if no append or snapshot can have brought it this entry.
-    pub fn has_seen(&self, Position { index, term }: Position) -> bool {
+    pub(super) fn has_seen(&self, Position { index, term }: Position) -> bool {
         term == 0 || index <= self.snapshot_index || self.seen.contains(&(index, term))
     }
 
     /// Its last known entry, unless that is in doubt.
-    pub fn certain_end(&self) -> Option<Position> {
+    pub(super) fn certain_end(&self) -> Option<Position> {
         let (index, term) = self.entries.last_key_value()?;
         self.doubt().is_none().then_some(Position { index: *index, term: *term })
     }
 
     /// Records that the node sent an append, and so has its entries.
-    pub fn send(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
+    pub(super) fn send(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
         self.extend_to(append.previous, catalog, trace);
         self.store_entries(append, catalog, trace);
     }
 
     /// Records that the node received an append of any term.
-    pub fn see(&mut self, append: &Append) {
+    pub(super) fn see(&mut self, append: &Append) {
         self.seen
             .extend(append.entries.iter().map(|(position, _)| (position.index, position.term)));
     }
 
     /// Records that the node received an append of its own term or a later one.
-    pub fn receive(&mut self, append: &Append) {
+    pub(super) fn receive(&mut self, append: &Append) {
         let mut positions = append.entries.iter().map(|(position, _)| *position);
         if let Some(conflict) = positions.find(|position| self.conflicts(*position)) {
             lower(&mut self.may_be_replaced, conflict.index);
@@ -115,7 +115,7 @@ impl NodeLog {
     }
 
     /// Records that the node received a snapshot, which may replace all entries that differ from it.
-    pub fn receive_snapshot(&mut self, last: Position, catalog: &Catalog) {
+    pub(super) fn receive_snapshot(&mut self, last: Position, catalog: &Catalog) {
         self.snapshot_index = self.snapshot_index.max(last.index);
         let shared = catalog.back_from(last).find(|entry| self.holds(*entry));
         let first_other = self.entries.range(shared.map_or(0, |entry| entry.index + 1)..).next();
@@ -127,7 +127,12 @@ impl NodeLog {
     }
 
     /// Records that the node accepted an append, and so has its entries and those before them.
-    pub fn acknowledge(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
+    pub(super) fn acknowledge(
+        &mut self,
+        append: &Append,
+        catalog: &mut Catalog,
+        trace: &mut Trace,
+    ) {
         // The node claims to have the previous entry, so an unacknowledged append that would have
         // replaced entries up to there is taken to have done so. `may_be_removed` gets no such
         // credit, since removing entries cannot give the node the leader's.
@@ -147,18 +152,18 @@ impl NodeLog {
 
     /// Marks the log as doubtful from `index` on if the leader's differs there, since a follower
     /// may remove an entry that its leader does not have.
-    pub fn compare_with_leader(&mut self, index: i64, leader_term_there: Option<u32>) {
+    pub(super) fn compare_with_leader(&mut self, index: i64, leader_term_there: Option<u32>) {
         if self.entries.get(&index).is_some_and(|term| Some(*term) != leader_term_there) {
             lower(&mut self.may_be_removed, index);
         }
     }
 
-    pub fn term_at(&self, index: i64) -> Option<u32> {
+    pub(super) fn term_at(&self, index: i64) -> Option<u32> {
         self.entries.get(&index).copied()
     }
 
     /// Records the end of the log, as the node states it in a vote request.
-    pub fn end_at(&mut self, last: Position, catalog: &mut Catalog, trace: &mut Trace) {
+    pub(super) fn end_at(&mut self, last: Position, catalog: &mut Catalog, trace: &mut Trace) {
         self.extend_to(last, catalog, trace);
         self.truncate(if last.term == 0 { 0 } else { last.index + 1 }, trace);
         self.may_be_replaced = None;
@@ -166,14 +171,14 @@ impl NodeLog {
     }
 
     /// Drops the uncertain entries, before the checkers rely on the node's log.
-    pub fn drop_doubtful(&mut self, trace: &mut Trace) {
+    pub(super) fn drop_doubtful(&mut self, trace: &mut Trace) {
         if let Some(index) = self.doubt() {
             self.truncate(index, trace);
         }
     }
 
     /// Forgets unacknowledged entries, as the checkers do when they read `START`.
-    pub fn restart(&mut self, trace: &mut Trace) {
+    pub(super) fn restart(&mut self, trace: &mut Trace) {
         self.forget(self.acknowledged + 1);
         self.drop_doubtful(trace);
     }

@@ -125,21 +125,21 @@ pub(crate) struct Tag {
 }
 
 impl Tag {
-    pub fn is_raft(&self) -> bool {
+    pub(crate) fn is_raft(&self) -> bool {
         self.kind.is_some()
     }
 
-    pub fn is_campaign(&self) -> bool {
+    pub(crate) fn is_campaign(&self) -> bool {
         matches!(self.request, Some(Request::Vote | Request::PreVote))
     }
 
-    pub fn term(&self) -> Option<u32> {
+    pub(crate) fn term(&self) -> Option<u32> {
         Some(self.term).filter(|term| (1..u32::MAX).contains(term))
     }
 }
 
 impl Inference {
-    pub fn new(node_count: u8) -> Self {
+    pub(crate) fn new(node_count: u8) -> Self {
         let replica = |node| Replica {
             term: 0,
             role: Role::Follower,
@@ -155,19 +155,19 @@ impl Inference {
         Self { replicas: Node::first(node_count).map(replica).collect(), ..Self::default() }
     }
 
-    pub fn leader(&self) -> Option<Node> {
+    pub(crate) fn leader(&self) -> Option<Node> {
         self.leaders.last_key_value().map(|((_, node), _)| *node)
     }
 
     /// Counts the leaders that followed another node. `None` if no leader was seen.
-    pub fn leader_changes(&self) -> Option<usize> {
+    pub(crate) fn leader_changes(&self) -> Option<usize> {
         let nodes = self.leaders.keys().map(|(_, node)| node);
         let changes = nodes.clone().zip(nodes.skip(1)).filter(|(old, new)| old != new);
         self.leader().map(|_| changes.count())
     }
 
     /// Ends the run, and retracts all that rests on unreliable logs.
-    pub fn finish(&mut self, trace: &mut Trace) {
+    pub(crate) fn finish(&mut self, trace: &mut Trace) {
         // If no acknowledgement was recognised, the unknown messages may be the acknowledgements,
         // and the followers' logs are then unknown.
         if !self.has_acknowledgement {
@@ -185,7 +185,7 @@ impl Inference {
         }
     }
 
-    pub fn restart(&mut self, node: Node, trace: &mut Trace) {
+    pub(crate) fn restart(&mut self, node: Node, trace: &mut Trace) {
         let replica = &mut self.replicas[node.index()];
         replica.term = 0;
         replica.role = Role::Follower;
@@ -197,7 +197,13 @@ impl Inference {
     }
 
     /// Records that a node sends a message. `number` identifies the message within the run.
-    pub fn send(&mut self, link: (Node, Node), number: u64, body: &Body, trace: &mut Trace) -> Tag {
+    pub(crate) fn send(
+        &mut self,
+        link: (Node, Node),
+        number: u64,
+        body: &Body,
+        trace: &mut Trace,
+    ) -> Tag {
         let mut tag = Tag { number, msg_id: body.integer("msg_id"), ..Tag::default() };
         let (from, to) = link;
         if from == to {
@@ -270,7 +276,12 @@ impl Inference {
     }
 
     /// Records that a message arrives, and keeps a request until the receiver answers it.
-    pub fn deliver(&mut self, link @ (from, to): (Node, Node), tag: &Tag, trace: &mut Trace) {
+    pub(crate) fn deliver(
+        &mut self,
+        link @ (from, to): (Node, Node),
+        tag: &Tag,
+        trace: &mut Trace,
+    ) {
         let replica = &mut self.replicas[to.index()];
         replica.received.extend(tag.heading.clone());
         replica.may_have_other_votes |= tag.may_be_vote;
@@ -308,7 +319,7 @@ impl Inference {
     }
 
     /// Marks the inferred logs as unreliable. The first reason is kept.
-    pub fn doubt_logs(&mut self, reason: impl FnOnce() -> String) {
+    pub(crate) fn doubt_logs(&mut self, reason: impl FnOnce() -> String) {
         self.log_doubt.get_or_insert_with(reason);
     }
 

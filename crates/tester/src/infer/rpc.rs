@@ -81,7 +81,7 @@ pub(crate) struct Append {
 }
 
 impl Append {
-    pub fn last_index(&self) -> i64 {
+    pub(crate) fn last_index(&self) -> i64 {
         self.previous.index + self.entries.len() as i64
     }
 }

@@ -25,12 +25,12 @@ pub(crate) struct Request {
 
 impl Request {
     /// Returns the answer, if it says that the store processed the request.
-    pub fn success(&self) -> Option<Answered> {
+    pub(crate) fn success(&self) -> Option<Answered> {
         self.answer.filter(|answered| answered.answer.is_success())
     }
 
     /// Returns the lines of the request and, if there is one, of its answer.
-    pub fn lines(&self) -> impl Iterator<Item = LineId> + use<> {
+    pub(crate) fn lines(&self) -> impl Iterator<Item = LineId> + use<> {
         std::iter::once(self.line).chain(self.answer.map(|answered| answered.line))
     }
 }
@@ -56,7 +56,7 @@ pub(super) struct Clients {
 }
 
 impl Clients {
-    pub fn new(plan: &Plan) -> Self {
+    pub(super) fn new(plan: &Plan) -> Self {
         let limit_ms = if plan.lockstep { u64::MAX } else { REAL_TIME_TIMEOUT_MS };
         // On a slow network, the timeout must still leave room for several messages in a row.
         let timeout_ms =
@@ -65,7 +65,12 @@ impl Clients {
     }
 
     /// Records a request by an idle client, or by a new one. Returns `None` if all are waiting.
-    pub fn send(&mut self, to: Node, operation: Operation, trace: &mut Trace) -> Option<Request> {
+    pub(super) fn send(
+        &mut self,
+        to: Node,
+        operation: Operation,
+        trace: &mut Trace,
+    ) -> Option<Request> {
         let Self { history, requests, active, timeout_ms, .. } = self;
         let last = |client: &usize| requests[*client].last().map(|position| history[*position]);
 
@@ -95,7 +100,7 @@ impl Clients {
 
     /// Records a request's first answer, however late, and returns the request. Further answers,
     /// and those to `c0`, are ignored.
-    pub fn answer(
+    pub(super) fn answer(
         &mut self,
         (by, client): (Node, u32),
         body: &Body,

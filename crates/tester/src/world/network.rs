@@ -42,7 +42,7 @@ pub(super) struct Network {
 }
 
 impl Network {
-    pub fn new(plan: &Plan) -> Self {
+    pub(super) fn new(plan: &Plan) -> Self {
         // In lockstep, time is virtual and counts whole milliseconds. At least one must pass
         // between a message and its answer.
         let delay_min = if plan.lockstep { Span::ms(1) } else { DELAY_SHORTEST };
@@ -59,7 +59,7 @@ impl Network {
         }
     }
 
-    pub fn add_fault(
+    pub(super) fn add_fault(
         &mut self,
         affects: impl Fn(Node, Node) -> bool,
         condition: Condition,
@@ -72,7 +72,7 @@ impl Network {
     }
 
     /// Ends the faults whose time is over, and logs each link that changes.
-    pub fn update(&mut self, trace: &mut Trace) {
+    pub(super) fn update(&mut self, trace: &mut Trace) {
         self.faults.retain(|fault| fault.until_ms > trace.now_ms);
         self.channel.heal();
         for (link @ (from, to), (condition, _)) in &mut self.links {
@@ -100,7 +100,7 @@ impl Network {
     }
 
     /// Returns the arrival times of a message and of its duplicate.
-    pub fn send(&mut self, link: Link, may_repeat: bool, now_ms: u64) -> [Option<u64>; 2] {
+    pub(super) fn send(&mut self, link: Link, may_repeat: bool, now_ms: u64) -> [Option<u64>; 2] {
         let Some((condition, rng)) = self.links.get_mut(&link) else {
             // A message to oneself uses no link.
             return [Some(now_ms + 1), None];
@@ -117,12 +117,12 @@ impl Network {
     }
 
     /// Whether only a delay fault explains that a message takes so long.
-    pub fn is_late(&self, (from, to): Link, delay_ms: u64) -> bool {
+    pub(super) fn is_late(&self, (from, to): Link, delay_ms: u64) -> bool {
         from != to && Span::ms(delay_ms) > self.delay_max
     }
 
     /// Returns the faults that explain a message which this link has just dropped.
-    pub fn causes_of_drop(&self, link: Link) -> impl Iterator<Item = FaultKind> + use<> {
+    pub(super) fn causes_of_drop(&self, link: Link) -> impl Iterator<Item = FaultKind> + use<> {
         let condition = self.links.get(&link).map(|(condition, _)| *condition).unwrap_or_default();
         let causes = [
             condition.is_partitioned.then_some(FaultKind::Partition),
@@ -133,7 +133,7 @@ impl Network {
     }
 
     /// False if the link is cut when a message would arrive.
-    pub fn arrive(&mut self, (from, to): Link) -> bool {
+    pub(super) fn arrive(&mut self, (from, to): Link) -> bool {
         from == to || self.channel.arrive(endpoint(from), endpoint(to)).is_ok()
     }
 }

@@ -38,17 +38,17 @@ struct Timer {
 }
 
 impl Probe {
-    pub fn new(node_count: u8) -> Self {
+    pub(super) fn new(node_count: u8) -> Self {
         Self { is_cut: false, term: 0, timers: vec![Timer::default(); node_count.into()] }
     }
 
-    pub fn receive(&mut self, node: Node, now_ms: u64) {
+    pub(super) fn receive(&mut self, node: Node, now_ms: u64) {
         self.timers[node.index()].reset_ms = Some(now_ms);
     }
 
     /// Returns the longest wait. If messages have no term, any message stands for a campaign,
     /// provided that not only the leader sent one.
-    pub fn election_timeout_ms(&self) -> Option<u64> {
+    pub(super) fn election_timeout_ms(&self) -> Option<u64> {
         let silences = self.timers.iter().filter_map(|timer| timer.silence_ms);
         let is_fallback = self.term == 0 && silences.clone().count() > 1;
         self.waits().max().or(if is_fallback { silences.max() } else { None })

@@ -33,7 +33,7 @@ pub(super) struct Recovery {
 }
 
 impl Recovery {
-    pub fn new(plan: &Plan, begins: LineId, now_ms: u64) -> Self {
+    pub(super) fn new(plan: &Plan, begins: LineId, now_ms: u64) -> Self {
         let keys = plan.items.iter().filter_map(|planned| match planned.action {
             Action::Request { body, .. } => Some(body.key()),
             _ => None,
@@ -51,7 +51,7 @@ impl Recovery {
         }
     }
 
-    pub fn next_request(&mut self, waited_ms: u64) -> (Node, Operation) {
+    pub(super) fn next_request(&mut self, waited_ms: u64) -> (Node, Operation) {
         self.attempts += 1;
         let node = Node(self.next);
         self.next = (self.next + 1) % self.node_count;
@@ -68,7 +68,7 @@ impl Recovery {
 
     /// Records a success, and returns true if it is progress: the read of a remaining key, the
     /// first write since the last read, or the final write.
-    pub fn succeed(&mut self, operation: Operation, by: Node, now_ms: u64) -> bool {
+    pub(super) fn succeed(&mut self, operation: Operation, by: Node, now_ms: u64) -> bool {
         let is_new = match operation {
             Operation::Read { key } => self.keys.remove(&key),
             _ if !self.keys.is_empty() => !self.has_written,

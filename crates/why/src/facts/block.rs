@@ -15,7 +15,7 @@ use raftbank_text::{count, list, list_or_nobody, plural};
 use raftbank_view::Tally;
 
 #[derive(Debug)]
-pub enum BlockFact<'a> {
+pub(crate) enum BlockFact<'a> {
     /// The counted voters, and no others, have the block on disk.
     OnDisks {
         block: &'a Block,
@@ -108,7 +108,7 @@ pub enum BlockFact<'a> {
 
 /// The entry for which a leader counted a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CommitBasis {
+pub(crate) enum CommitBasis {
     /// The block itself, which is of the leader's term.
     OwnTerm,
     /// A later block of the leader's term.
@@ -118,7 +118,7 @@ pub enum CommitBasis {
 
 /// The acknowledgement or disk write that completed a majority.
 #[derive(Clone, Copy, Debug)]
-pub enum Decider<'a> {
+pub(crate) enum Decider<'a> {
     Acknowledgement { arrival: &'a Event, from: Endpoint, message: MessageId },
     OwnDisk(&'a Event),
     Unknown,
@@ -126,7 +126,7 @@ pub enum Decider<'a> {
 
 /// The way in which a server lost a block.
 #[derive(Clone, Copy, Debug)]
-pub enum BlockLoss<'a> {
+pub(crate) enum BlockLoss<'a> {
     Truncated(&'a Event),
     /// A snapshot replaced the block: one sent by the leader `from`, or else the server's own.
     Snapshot {
@@ -261,7 +261,7 @@ impl BlockFact<'_> {
 
 impl<'a> BlockLoss<'a> {
     /// Returns the event that shows the loss.
-    pub fn event(self) -> Option<&'a Event> {
+    pub(crate) fn event(self) -> Option<&'a Event> {
         match self {
             Self::Truncated(event)
             | Self::Snapshot { event, .. }

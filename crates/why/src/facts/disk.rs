@@ -16,7 +16,7 @@ use raftbank_text::{list, plural};
 use raftbank_view::Tally;
 
 #[derive(Debug)]
-pub enum DiskFact<'a> {
+pub(crate) enum DiskFact<'a> {
     /// A server that is up abstains from elections until its log reaches `lost_end` again.
     Abstains {
         server: ServerId,

@@ -16,7 +16,7 @@ use raftbank_text::list;
 use raftbank_view::Tally;
 
 #[derive(Debug)]
-pub enum ElectionFact<'a> {
+pub(crate) enum ElectionFact<'a> {
     /// A server won an election. `votes` are those that counted, if the trace has them all.
     Won {
         leader: ServerId,
@@ -84,7 +84,7 @@ pub enum ElectionFact<'a> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BallotState {
+pub(crate) enum BallotState {
     Granted,
     Refused,
     /// The request or its reply is in flight, or waiting for a disk.
@@ -97,7 +97,7 @@ pub enum BallotState {
 
 /// The reason why a leader stopped leading.
 #[derive(Clone, Copy, Debug)]
-pub enum LeaderLoss<'a> {
+pub(crate) enum LeaderLoss<'a> {
     Crashed,
     Stopped(&'a StopReason),
     LaterTerm(Term),
@@ -107,7 +107,7 @@ pub enum LeaderLoss<'a> {
 
 /// The trigger of an election.
 #[derive(Clone, Copy, Debug)]
-pub enum Trigger {
+pub(crate) enum Trigger {
     Timeout,
     Nudge(ServerId),
     Transfer(Endpoint),
@@ -115,14 +115,14 @@ pub enum Trigger {
 
 /// The reason why a vote request has no reply.
 #[derive(Clone, Copy, Debug)]
-pub enum NoReply<'a> {
+pub(crate) enum NoReply<'a> {
     WentDown(&'a Event),
     WaitsForDisk,
     Unknown,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HandoverOutcome {
+pub(crate) enum HandoverOutcome {
     /// The successor became a candidate, and is down or paused.
     StoppedRunning,
     /// The TimeoutNow message never reached the successor.

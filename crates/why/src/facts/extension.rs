@@ -11,7 +11,7 @@ use raftbank_sim::trace::Event;
 const LACKS: &str = "an extension that the Raft paper's Figure 2 lacks";
 
 #[derive(Debug)]
-pub enum ExtensionFact<'a> {
+pub(crate) enum ExtensionFact<'a> {
     /// A server has timed out, and requests pre-votes without having raised its term.
     TermHeld { server: ServerId },
     /// The request that was sent in this event asked only for a pre-vote.
@@ -34,7 +34,7 @@ pub enum ExtensionFact<'a> {
 
 impl ExtensionFact<'_> {
     /// Returns the rule that switches the extension off, if there is one.
-    pub fn rule(&self) -> Option<Rule> {
+    pub(crate) fn rule(&self) -> Option<Rule> {
         match self {
             Self::TermHeld { .. } | Self::AskedPreVote { .. } => Some(Rule::PreVote),
             Self::ChecksQuorum { .. } | Self::SteppedDown { .. } | Self::KeptLeader { .. } => {

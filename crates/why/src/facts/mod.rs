@@ -23,22 +23,24 @@ mod replication;
 mod request;
 mod server;
 
-pub use block::{BlockFact, BlockLoss, CommitBasis, Decider};
-pub use disk::DiskFact;
-pub use election::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger};
-pub use extension::ExtensionFact;
-pub use network::{DropCause, Label, NetworkFact, Whereabouts};
-pub use read::{Awaited, HeldOutput, Phase, ReadFact, ReadLoss, RoleChange};
-pub use replication::{Hold, Rejection, ReplicationFact};
-pub use request::{AttemptFailure, Execution, Holding, RequestFact};
-pub use server::{Contact, CrashCause, MemberStatus, ServerFact};
+pub(crate) use block::{BlockFact, BlockLoss, CommitBasis, Decider};
+pub(crate) use disk::DiskFact;
+pub(crate) use election::{
+    BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger,
+};
+pub(crate) use extension::ExtensionFact;
+pub(crate) use network::{DropCause, Label, NetworkFact, Whereabouts};
+pub(crate) use read::{Awaited, HeldOutput, Phase, ReadFact, ReadLoss, RoleChange};
+pub(crate) use replication::{Hold, Rejection, ReplicationFact};
+pub(crate) use request::{AttemptFailure, Execution, Holding, RequestFact};
+pub(crate) use server::{Contact, CrashCause, MemberStatus, ServerFact};
 
 use super::Reason;
 use raftbank_bank::base::Time;
 
 /// A fact of any kind.
 #[derive(Debug)]
-pub enum AnyFact<'a> {
+pub(crate) enum AnyFact<'a> {
     Network(NetworkFact<'a>),
     Server(ServerFact<'a>),
     Disk(DiskFact<'a>),
@@ -55,7 +57,7 @@ macro_rules! kinds {
     ($($kind:ident($fact:ident)),*) => {
         impl AnyFact<'_> {
             /// Words the fact as a sentence or a clause, and cites its evidence.
-            pub fn reason(&self, now: Time) -> Reason {
+            pub(crate) fn reason(&self, now: Time) -> Reason {
                 match self {
                     $(Self::$kind(fact) => fact.reason(now),)*
                 }

@@ -18,7 +18,7 @@ use raftbank_text::list;
 use raftbank_view::Tally;
 
 #[derive(Debug)]
-pub enum NetworkFact<'a> {
+pub(crate) enum NetworkFact<'a> {
     /// The link from one server to another is broken, possibly in both directions.
     Severed {
         from: ServerId,
@@ -42,7 +42,7 @@ pub enum NetworkFact<'a> {
 
 /// The name of a message in a sentence.
 #[derive(Debug)]
-pub enum Label {
+pub(crate) enum Label {
     /// The complete name: `S1's vote request to S2`.
     Whole(String),
     /// The text before the receiver, so that sentences about several receivers can be merged.
@@ -50,7 +50,7 @@ pub enum Label {
 }
 
 #[derive(Debug)]
-pub enum Whereabouts<'a> {
+pub(crate) enum Whereabouts<'a> {
     InFlight {
         copy: MessageId,
         arrives_at: Time,
@@ -64,7 +64,7 @@ pub enum Whereabouts<'a> {
 }
 
 #[derive(Debug)]
-pub enum DropCause<'a> {
+pub(crate) enum DropCause<'a> {
     /// The same fault still breaks the link.
     Severed {
         reason: DropReason,

@@ -11,7 +11,7 @@ use raftbank_raft::{ReadIndex, Round};
 use raftbank_sim::trace::Event;
 
 #[derive(Debug)]
-pub enum ReadFact<'a> {
+pub(crate) enum ReadFact<'a> {
     /// A server dropped the balance check without a reply.
     Lost { id: RequestId, server: ServerId, loss: ReadLoss<'a> },
     /// A server became a candidate in the event `candidacy`, because its leader asked it to.
@@ -29,7 +29,7 @@ pub enum ReadFact<'a> {
 
 /// The way in which a server lost a balance check.
 #[derive(Clone, Copy, Debug)]
-pub enum ReadLoss<'a> {
+pub(crate) enum ReadLoss<'a> {
     /// The server had it when it went down in this event.
     WentDown(&'a Event),
     /// The request arrived in this event, at a server without a leader and with a full queue.
@@ -43,7 +43,7 @@ pub enum ReadLoss<'a> {
 
 /// A change of a server's state that aborts its unconfirmed reads.
 #[derive(Clone, Copy, Debug)]
-pub enum RoleChange {
+pub(crate) enum RoleChange {
     LaterTerm(Term),
     /// A leader became a follower within its term.
     SteppedDown,
@@ -53,7 +53,7 @@ pub enum RoleChange {
 
 /// Output that a balance check needs.
 #[derive(Clone, Copy, Debug)]
-pub enum HeldOutput<'a> {
+pub(crate) enum HeldOutput<'a> {
     /// A follower's first request for a read index.
     Request { leader: ServerId, request: ReadIndex },
     /// The leader's reply to the read-index request that arrived in `arrival`.
@@ -68,7 +68,7 @@ pub enum HeldOutput<'a> {
 
 /// A period in which a balance check waited for one thing.
 #[derive(Clone, Copy, Debug)]
-pub struct Phase<'a> {
+pub(crate) struct Phase<'a> {
     pub awaited: Awaited,
     pub from: &'a Event,
     /// `None` if no event has ended it.
@@ -77,7 +77,7 @@ pub struct Phase<'a> {
 
 /// The reason why a balance check is waiting at a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Awaited {
+pub(crate) enum Awaited {
     /// The server knows no leader.
     Leader,
     /// This new leader has not committed a block of its own term.
@@ -122,7 +122,7 @@ impl ReadFact<'_> {
 
 impl<'a> ReadLoss<'a> {
     /// Returns the event that shows the loss.
-    pub fn evidence(self) -> &'a Event {
+    pub(crate) fn evidence(self) -> &'a Event {
         match self {
             Self::WentDown(event)
             | Self::NoRoom(event)

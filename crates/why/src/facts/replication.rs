@@ -14,7 +14,7 @@ use raftbank_sim::trace::Event;
 use raftbank_text::count;
 
 #[derive(Debug)]
-pub enum ReplicationFact<'a> {
+pub(crate) enum ReplicationFact<'a> {
     /// A block is in a server's log but not yet on its disk. `since` is the event in which a leader
     /// appended it or a follower received it.
     Syncing {
@@ -49,7 +49,7 @@ pub enum ReplicationFact<'a> {
 
 /// The reason why a leader does not send a block.
 #[derive(Clone, Copy, Debug)]
-pub enum Hold {
+pub(crate) enum Hold {
     OwnDisk,
     /// The voter has installed the snapshot at this index, but the leader does not know that yet.
     Snapshot(Index),
@@ -61,7 +61,7 @@ pub enum Hold {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum Rejection {
+pub(crate) enum Rejection {
     /// The voter's log differs before the block. The leader retries from index `next`.
     LogMismatch {
         leader: ServerId,

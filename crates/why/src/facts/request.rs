@@ -15,7 +15,7 @@ use raftbank_bank::channel::DropReason;
 use raftbank_sim::trace::Event;
 
 #[derive(Debug)]
-pub enum RequestFact<'a> {
+pub(crate) enum RequestFact<'a> {
     /// The attempt sent in `sent` was still unanswered when the client sent `retry`. Worded as a
     /// clause.
     AttemptFailed { id: RequestId, sent: &'a Event, retry: &'a Event, why: AttemptFailure<'a> },
@@ -41,14 +41,14 @@ pub enum RequestFact<'a> {
 
 /// The committed block that decided a transfer, and the outcome that it records.
 #[derive(Clone, Copy, Debug)]
-pub struct Execution {
+pub(crate) struct Execution {
     pub height: Index,
     pub outcome: Outcome,
 }
 
 /// The reason why an attempt went unanswered. Every cause precedes the client's retry.
 #[derive(Clone, Copy, Debug)]
-pub enum AttemptFailure<'a> {
+pub(crate) enum AttemptFailure<'a> {
     /// The request, or a relay of it, was dropped on its way to a server.
     Dropped {
         dropped: &'a Event,
@@ -97,7 +97,7 @@ pub enum AttemptFailure<'a> {
 
 /// The way in which a server lost a request.
 #[derive(Clone, Copy, Debug)]
-pub enum Holding<'a> {
+pub(crate) enum Holding<'a> {
     /// The request was in the queue when the server went down.
     UntilDown(&'a Event),
     /// The server knew no leader, and its queue was full.

@@ -11,7 +11,7 @@ use raftbank_sim::sim::Down;
 use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 
 #[derive(Debug)]
-pub enum ServerFact<'a> {
+pub(crate) enum ServerFact<'a> {
     /// A server has been down since the event `ended`, which may be a failure to start.
     Down { server: ServerId, down: &'a Down, ended: Option<&'a Event> },
     /// A server went down or failed to start in this event, because of `culprit`.
@@ -47,7 +47,7 @@ pub enum ServerFact<'a> {
 
 /// A server's status according to its own view of the membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MemberStatus {
+pub(crate) enum MemberStatus {
     Voter,
     Learner,
     Outsider,
@@ -55,7 +55,7 @@ pub enum MemberStatus {
 
 /// The state of the connection from a leader to its follower.
 #[derive(Clone, Copy, Debug)]
-pub enum Contact<'a> {
+pub(crate) enum Contact<'a> {
     /// A message arrived within an election timeout, and nothing blocks the next one.
     Hears(&'a Event),
     /// The last message is older than an election timeout, or something blocks the next one.
@@ -67,7 +67,7 @@ pub enum Contact<'a> {
 /// The origin of a crash or stop, with the event of the action that caused it. Besides the user,
 /// chaos mode (random faults) and the repair of a damaged disk can crash a server.
 #[derive(Clone, Copy, Debug)]
-pub enum CrashCause<'a> {
+pub(crate) enum CrashCause<'a> {
     User(&'a Event),
     Chaos(&'a Event),
     Repair(&'a Event),
@@ -77,7 +77,7 @@ pub enum CrashCause<'a> {
 }
 
 impl MemberStatus {
-    pub fn of(members: &Membership, id: ServerId) -> Self {
+    pub(crate) fn of(members: &Membership, id: ServerId) -> Self {
         match (members.is_voter(id), members.contains(id)) {
             (true, _) => Self::Voter,
             (false, true) => Self::Learner,
@@ -86,7 +86,7 @@ impl MemberStatus {
     }
 
     /// Returns the noun phrase for a follower with this status.
-    pub fn noun(self) -> &'static str {
+    pub(crate) fn noun(self) -> &'static str {
         match self {
             Self::Voter => "a follower",
             Self::Learner => "a learner, which does not vote",
@@ -182,7 +182,7 @@ impl ServerFact<'_> {
 
 impl<'a> Contact<'a> {
     /// Returns the arrival of the leader's last message.
-    pub fn message(self) -> Option<&'a Event> {
+    pub(crate) fn message(self) -> Option<&'a Event> {
         match self {
             Self::Hears(heard) | Self::Silent(heard) => Some(heard),
             Self::Unknown => None,

@@ -13,7 +13,7 @@ use raftbank_raft::{AppendOutcome, Message};
 use raftbank_sim::trace::{Event, EventKind};
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &[
+pub(super) const KINDS: &[&str] = &[
     "on disks",
     "uncommitted",
     "not known as committed",

@@ -14,7 +14,7 @@ use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventKind};
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &[
+pub(super) const KINDS: &[&str] = &[
     "won",
     "leader crashed",
     "leader stopped",

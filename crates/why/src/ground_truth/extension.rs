@@ -12,7 +12,7 @@ use raftbank_raft::{Message, Role};
 use raftbank_sim::trace::Event;
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &[
+pub(super) const KINDS: &[&str] = &[
     "pre-vote holds a term",
     "pre-vote was asked",
     "check-quorum is due",

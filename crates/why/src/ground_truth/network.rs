@@ -16,7 +16,7 @@ use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Envelope, Event, EventId, EventKind};
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &[
+pub(super) const KINDS: &[&str] = &[
     "link severed",
     "reach",
     "message in flight",
@@ -33,7 +33,7 @@ pub const KINDS: &[&str] = &[
 ];
 
 /// True if no message passes between two servers in at least one direction.
-pub fn is_broken(channel: &Channel, one: ServerId, other: ServerId) -> bool {
+pub(super) fn is_broken(channel: &Channel, one: ServerId, other: ServerId) -> bool {
     let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
     channel.passes(one, other).is_err() || channel.passes(other, one).is_err()
 }

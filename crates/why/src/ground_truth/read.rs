@@ -13,7 +13,7 @@ use raftbank_raft::{Message, ReadStage, Role};
 use raftbank_sim::trace::Event;
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &["read waits: majority", "read waits: read index"];
+pub(super) const KINDS: &[&str] = &["read waits: majority", "read waits: read index"];
 
 impl GroundTruth<'_> {
     pub(super) fn read(&self, fact: &ReadFact<'_>) -> CheckResult {
@@ -126,7 +126,7 @@ impl GroundTruth<'_> {
 }
 
 /// Returns the server whose state shows what a balance check at `server` waits for.
-pub fn subject(server: ServerId, awaited: Awaited) -> ServerId {
+pub(super) fn subject(server: ServerId, awaited: Awaited) -> ServerId {
     match awaited {
         Awaited::OwnCommit(other) | Awaited::Disk(other) => other,
         Awaited::Leader | Awaited::Majority | Awaited::ReadIndex(_) | Awaited::Blocks => server,
@@ -134,7 +134,7 @@ pub fn subject(server: ServerId, awaited: Awaited) -> ServerId {
 }
 
 /// True if the state of the [`subject`] agrees with what a balance check is said to wait for.
-pub fn shows(state: &State, id: RequestId, awaited: Awaited) -> bool {
+pub(super) fn shows(state: &State, id: RequestId, awaited: Awaited) -> bool {
     match awaited {
         Awaited::Leader => state.leader.is_none() && state.queue.contains(&id),
         Awaited::OwnCommit(_) => {

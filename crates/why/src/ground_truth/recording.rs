@@ -19,7 +19,7 @@ use raftbank_sim::sim::{Action, Node, Simulation};
 use raftbank_sim::trace::{Envelope, Event, EventId, EventKind};
 use std::rc::Rc;
 
-pub struct Recording {
+pub(super) struct Recording {
     pub events: Vec<Event>,
     /// The simulation turn in which each event happened.
     turns: Vec<u64>,
@@ -43,7 +43,7 @@ pub struct Recording {
 
 /// A server's memory and disk. The in-memory fields have default values while it is down.
 #[derive(Default)]
-pub struct State {
+pub(super) struct State {
     /// `None` while it is down.
     pub role: Option<Role>,
     pub is_paused: bool,
@@ -96,51 +96,51 @@ impl State {
         }
     }
 
-    pub fn is_up(&self) -> bool {
+    pub(super) fn is_up(&self) -> bool {
         self.role.is_some()
     }
 
-    pub fn runs(&self) -> bool {
+    pub(super) fn runs(&self) -> bool {
         self.is_up() && !self.is_paused
     }
 
-    pub fn leads(&self, term: Term) -> bool {
+    pub(super) fn leads(&self, term: Term) -> bool {
         self.role == Some(Role::Leader) && self.term == term
     }
 
     /// True if the servers that count are no majority of this server's membership.
-    pub fn lacks_majority(&self, counts: impl Fn(ServerId) -> bool) -> bool {
+    pub(super) fn lacks_majority(&self, counts: impl Fn(ServerId) -> bool) -> bool {
         self.members.as_ref().is_some_and(|members| !is_majority(members, counts))
     }
 
     /// Whether the block is in the log in memory.
-    pub fn logs(&self, block: &Block) -> bool {
+    pub(super) fn logs(&self, block: &Block) -> bool {
         self.log.iter().any(|logged| logged.hash() == block.hash())
     }
 
     /// Whether the block is on the disk.
-    pub fn stores(&self, block: &Block) -> bool {
+    pub(super) fn stores(&self, block: &Block) -> bool {
         self.block_text(block.height())
             .is_some_and(|text| text.contains(&format!("\"hash\":\"{}\"", block.hash())))
     }
 
-    pub fn read_stage(&self, id: RequestId) -> Option<ReadStage> {
+    pub(super) fn read_stage(&self, id: RequestId) -> Option<ReadStage> {
         self.reads.get(&id).copied().flatten()
     }
 
-    pub fn block_text(&self, height: Index) -> Option<&str> {
+    pub(super) fn block_text(&self, height: Index) -> Option<&str> {
         self.disk.get(format!("block/{height}").as_str()).map(|text| &**text)
     }
 
     /// Returns the index of the snapshot on the server's disk.
-    pub fn stored_base(&self) -> Option<Index> {
+    pub(super) fn stored_base(&self) -> Option<Index> {
         let snapshot: serde_json::Value = serde_json::from_str(self.disk.get("snapshot")?).ok()?;
         snapshot["value"]["block"]["height"].as_u64().map(Index)
     }
 }
 
 impl Recording {
-    pub fn new(simulation: &Simulation) -> Self {
+    pub(super) fn new(simulation: &Simulation) -> Self {
         let world = simulation.world();
         let mut recording = Self {
             events: Vec::new(),
@@ -159,7 +159,7 @@ impl Recording {
     }
 
     /// Records the turn that the simulation has just made, and returns its events.
-    pub fn record(&mut self, simulation: &Simulation) -> &[Event] {
+    pub(super) fn record(&mut self, simulation: &Simulation) -> &[Event] {
         let (world, known) = (simulation.world(), self.events.len());
         // Turn 0 is kept for the state before the start, in which every server is down.
         let turn = world.turn() + 1;
@@ -257,49 +257,49 @@ impl Recording {
         self.channels.push((event.id, channel));
     }
 
-    pub fn event(&self, id: EventId) -> &Event {
+    pub(super) fn event(&self, id: EventId) -> &Event {
         &self.events[id.0 as usize - 1]
     }
 
-    pub fn cause(&self, event: &Event) -> Option<&Event> {
+    pub(super) fn cause(&self, event: &Event) -> Option<&Event> {
         event.cause.map(|id| self.event(id))
     }
 
-    pub fn turn(&self, event: &Event) -> u64 {
+    pub(super) fn turn(&self, event: &Event) -> u64 {
         self.turns[event.id.0 as usize - 1]
     }
 
     /// Iterates over the events up to and including this one, newest first.
-    pub fn back_from(&self, event: &Event) -> impl Iterator<Item = &Event> {
+    pub(super) fn back_from(&self, event: &Event) -> impl Iterator<Item = &Event> {
         self.events[..event.id.0 as usize].iter().rev()
     }
 
     /// Returns the events after this one.
-    pub fn since(&self, event: &Event) -> &[Event] {
+    pub(super) fn since(&self, event: &Event) -> &[Event] {
         &self.events[event.id.0 as usize..]
     }
 
     /// Returns the events strictly between two.
-    pub fn between(&self, first: &Event, last: &Event) -> &[Event] {
+    pub(super) fn between(&self, first: &Event, last: &Event) -> &[Event] {
         self.events.get(first.id.0 as usize..last.id.0 as usize - 1).unwrap_or_default()
     }
 
-    pub fn now(&self, id: ServerId) -> &State {
+    pub(super) fn now(&self, id: ServerId) -> &State {
         self.at_turn(id, u64::MAX)
     }
 
     /// Returns a server's state before the turn of an event.
-    pub fn before(&self, id: ServerId, event: &Event) -> &State {
+    pub(super) fn before(&self, id: ServerId, event: &Event) -> &State {
         self.at_turn(id, self.turn(event) - 1)
     }
 
     /// Returns a server's state after the turn of an event.
-    pub fn after(&self, id: ServerId, event: &Event) -> &State {
+    pub(super) fn after(&self, id: ServerId, event: &Event) -> &State {
         self.at_turn(id, self.turn(event))
     }
 
     /// True if a running server went down in an event. A repair may restart it in the same turn.
-    pub fn goes_down(&self, id: ServerId, event: &Event) -> bool {
+    pub(super) fn goes_down(&self, id: ServerId, event: &Event) -> bool {
         let is_end = matches!(event.what, EventKind::Crashed { .. } | EventKind::Stopped(..));
         is_end && event.what.server() == Some(id) && self.before(id, event).is_up()
     }
@@ -311,7 +311,7 @@ impl Recording {
 
     /// Iterates over a server's states from the turn of `from` up to, but excluding, that of
     /// `until`.
-    pub fn states(
+    pub(super) fn states(
         &self,
         id: ServerId,
         from: &Event,
@@ -326,32 +326,32 @@ impl Recording {
     }
 
     /// Returns the state of the links just after an event.
-    pub fn channel_at(&self, event: EventId) -> &Channel {
+    pub(super) fn channel_at(&self, event: EventId) -> &Channel {
         &self.channels_from(event)[0].1
     }
 
     /// Returns the states of the links from an event on, each with the action that led to it.
-    pub fn channels_from(&self, event: EventId) -> &[(EventId, Channel)] {
+    pub(super) fn channels_from(&self, event: EventId) -> &[(EventId, Channel)] {
         &self.channels[self.channels.partition_point(|(since, _)| *since <= event) - 1..]
     }
 
     /// Returns the event that sent the original of the message in `event`.
-    pub fn original(&self, event: &Event) -> EventId {
+    pub(super) fn original(&self, event: &Event) -> EventId {
         self.originals[&event.what.envelope().expect("the event is about a message").message]
     }
 
     /// Iterates over the events of all copies of the message in `event`.
-    pub fn copies(&self, event: &Event) -> impl Iterator<Item = &Event> {
+    pub(super) fn copies(&self, event: &Event) -> impl Iterator<Item = &Event> {
         self.copies[&self.original(event)].iter().map(|id| self.event(*id))
     }
 
     /// Returns the first arrival of any copy of a message.
-    pub fn arrival(&self, sent: &Event) -> Option<&Event> {
+    pub(super) fn arrival(&self, sent: &Event) -> Option<&Event> {
         self.copies(sent).find(|event| matches!(event.what, EventKind::Arrived(_)))
     }
 
     /// True if every copy of a message was dropped before an event.
-    pub fn is_lost_before(&self, sent: &Event, end: EventId) -> bool {
+    pub(super) fn is_lost_before(&self, sent: &Event, end: EventId) -> bool {
         let balance =
             self.copies(sent).filter(|event| event.id < end).map(|event| match event.what {
                 EventKind::Sent(_) | EventKind::Duplicated(_) => 1,
@@ -363,7 +363,7 @@ impl Recording {
 }
 
 /// Returns the sender, receiver and content of a Raft message.
-pub fn raft(envelope: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
+pub(super) fn raft(envelope: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
     match (envelope.from, envelope.to, &*envelope.packet) {
         (Endpoint::Server(from), Endpoint::Server(to), Packet::Raft(message, _)) => {
             Some((from, to, message))
@@ -372,28 +372,28 @@ pub fn raft(envelope: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)
     }
 }
 
-pub fn sent(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
+pub(super) fn sent(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
     if let EventKind::Sent(envelope) = &event.what { raft(envelope) } else { None }
 }
 
-pub fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
+pub(super) fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
     if let EventKind::Arrived(envelope) = &event.what { raft(envelope) } else { None }
 }
 
 /// Returns the fact that this server reported in an event, if any.
-pub fn reported(event: &Event, id: ServerId) -> Option<&Fact> {
+pub(super) fn reported(event: &Event, id: ServerId) -> Option<&Fact> {
     match &event.what {
         EventKind::Server(server, fact) if *server == id => Some(fact),
         _ => None,
     }
 }
 
-pub fn action(event: &Event) -> Option<&Action> {
+pub(super) fn action(event: &Event) -> Option<&Action> {
     if let EventKind::Acted(action) = &event.what { Some(action) } else { None }
 }
 
 /// True if these servers are a majority of the voters, and of the outgoing voters if there are any.
-pub fn is_majority(members: &Membership, counts: impl Fn(ServerId) -> bool) -> bool {
+pub(super) fn is_majority(members: &Membership, counts: impl Fn(ServerId) -> bool) -> bool {
     let sets = [members.voters(), members.outgoing()];
     sets.iter()
         .all(|set| set.is_empty() || 2 * set.iter().filter(|id| counts(**id)).count() > set.len())

@@ -17,7 +17,7 @@ use raftbank_bank::server::{Fact, Packet};
 use raftbank_sim::trace::{Envelope, Event, EventKind};
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &[
+pub(super) const KINDS: &[&str] = &[
     "attempt: dropped",
     "attempt: undelivered",
     "attempt: reply lost",

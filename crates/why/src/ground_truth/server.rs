@@ -13,7 +13,7 @@ use raftbank_sim::sim::{Action, ActionKind, Down};
 use raftbank_sim::trace::{Event, EventKind, StopReason};
 
 /// The kinds that a full run of the test must see at least once.
-pub const KINDS: &[&str] = &[
+pub(super) const KINDS: &[&str] = &[
     "down",
     "crashed by the user",
     "down after an action",

@@ -15,7 +15,7 @@ use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// Explains how the server lost the balance check that arrived in an event; `None` if it did not,
 /// or if the trace cannot tell.
-pub fn loss(history: &RequestHistory<'_>, arrival: &Event) -> Option<Reason> {
+pub(crate) fn loss(history: &RequestHistory<'_>, arrival: &Event) -> Option<Reason> {
     let context = &history.context;
     let visit = Visit::including(history, arrival)?;
     let End::Lost { loss, by } = visit.end else { return None };
@@ -29,7 +29,7 @@ pub fn loss(history: &RequestHistory<'_>, arrival: &Event) -> Option<Reason> {
 
 /// Finds out why the server had not answered the balance check that arrived in an event, when the
 /// client sent `retry`.
-pub fn attempt_failure<'a>(
+pub(crate) fn attempt_failure<'a>(
     history: &RequestHistory<'a>,
     arrival: &Event,
     retry: &Event,
@@ -51,7 +51,7 @@ pub fn attempt_failure<'a>(
 }
 
 /// Lists the slow syncs that an answered balance check waited for.
-pub fn slow_syncs(history: &RequestHistory<'_>) -> Vec<Reason> {
+pub(crate) fn slow_syncs(history: &RequestHistory<'_>) -> Vec<Reason> {
     let context = &history.context;
     let visit = last_arrival(history).and_then(|arrival| Visit::including(history, arrival));
     let Some(visit) = visit.filter(|visit| matches!(visit.end, End::Left(_))) else {
@@ -71,7 +71,7 @@ pub fn slow_syncs(history: &RequestHistory<'_>) -> Vec<Reason> {
 }
 
 /// Explains the latest relay before the answer. Only a damaged server relays a balance check.
-pub fn relay(history: &RequestHistory<'_>) -> Option<Reason> {
+pub(crate) fn relay(history: &RequestHistory<'_>) -> Option<Reason> {
     let answered = history.answered().map(|event| event.id);
     let relayed =
         history.newest(answered, |kind| matches!(kind, EventKind::Server(_, Fact::Relayed(..))))?;
@@ -80,7 +80,7 @@ pub fn relay(history: &RequestHistory<'_>) -> Option<Reason> {
 }
 
 /// Returns the last arrival at the server whose reply the client accepted, or else at any server.
-pub fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event> {
+pub(crate) fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event> {
     let reply = history.accepted_reply();
     let sender = reply.and_then(|sent| sent.what.envelope()).map(|envelope| envelope.from);
     let before = reply.or_else(|| history.answered()).map(|event| event.id);

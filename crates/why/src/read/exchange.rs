@@ -15,7 +15,7 @@ use raftbank_raft::{Message, ReadId, ReadIndex};
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// The sendings and arrivals of a read's messages, oldest first.
-pub struct Exchange<'a> {
+pub(super) struct Exchange<'a> {
     /// The requests that may belong to the read; one of them does. Empty if the follower has sent
     /// none yet.
     requests: Vec<ReadIndex>,
@@ -23,7 +23,7 @@ pub struct Exchange<'a> {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Step {
+pub(super) enum Step {
     RequestSent,
     RequestArrived,
     ReplySent,
@@ -32,7 +32,7 @@ pub enum Step {
 
 /// The leader's *turn*: the time from a request's arrival there until the reply.
 #[derive(Clone, Copy)]
-pub struct Turn<'a> {
+pub(super) struct Turn<'a> {
     pub request: ReadIndex,
     pub arrival: &'a Event,
     /// The sending of the reply.
@@ -41,7 +41,7 @@ pub struct Turn<'a> {
 
 impl<'a> Exchange<'a> {
     /// Collects the messages for a known request.
-    pub fn of_request(
+    pub(super) fn of_request(
         context: &ExplainContext<'a>,
         follower: ServerId,
         request: ReadIndex,
@@ -51,7 +51,7 @@ impl<'a> Exchange<'a> {
 
     /// Collects the messages before `until` for the read that a follower started in an event.
     /// Returns `None` if the trace cannot tell which they are.
-    pub fn of_read(
+    pub(super) fn of_read(
         context: &ExplainContext<'a>,
         follower: ServerId,
         started: &'a Event,
@@ -78,28 +78,28 @@ impl<'a> Exchange<'a> {
     }
 
     /// Keeps only the messages of this read.
-    pub fn narrow(&mut self, read: ReadId) {
+    pub(super) fn narrow(&mut self, read: ReadId) {
         self.requests.retain(|request| request.id == read);
         self.steps.retain(|(_, request, _)| request.id == read);
     }
 
     /// Whether the messages are known to belong to one read.
-    pub fn is_unambiguous(&self) -> bool {
+    pub(super) fn is_unambiguous(&self) -> bool {
         self.requests.len() <= 1
     }
 
-    pub fn newest(&self, wanted: Step) -> Option<&'a Event> {
+    pub(super) fn newest(&self, wanted: Step) -> Option<&'a Event> {
         self.steps.iter().rev().find(|(step, ..)| *step == wanted).map(|(.., event)| *event)
     }
 
     /// Returns the sending of the newest message in either direction.
-    pub fn newest_sent(&self) -> Option<&'a Event> {
+    pub(super) fn newest_sent(&self) -> Option<&'a Event> {
         let sent = [self.newest(Step::RequestSent), self.newest(Step::ReplySent)];
         sent.into_iter().flatten().max_by_key(|event| event.id)
     }
 
     /// Whether a read index has reached the follower; `None` if the trace cannot tell.
-    pub fn is_confirmed(&self) -> Option<bool> {
+    pub(super) fn is_confirmed(&self) -> Option<bool> {
         match self.confirmations().count() {
             0 => Some(false),
             confirmed => (confirmed == self.requests.len()).then_some(true),
@@ -108,7 +108,7 @@ impl<'a> Exchange<'a> {
 
     /// Returns the latest of the replies' arrivals. Whichever request was the read's own, a
     /// confirmed read had its read index by then.
-    pub fn confirmation(&self) -> Option<&'a Event> {
+    pub(super) fn confirmation(&self) -> Option<&'a Event> {
         self.confirmations().max_by_key(|event| event.id)
     }
 
@@ -123,7 +123,7 @@ impl<'a> Exchange<'a> {
     }
 
     /// Returns the leader's latest turn, up to and including the event `last`.
-    pub fn turn(&self, last: EventId) -> Option<Turn<'a>> {
+    pub(super) fn turn(&self, last: EventId) -> Option<Turn<'a>> {
         let mut turn: Option<Turn<'a>> = None;
         for &(step, request, event) in self.steps.iter().filter(|(.., event)| event.id <= last) {
             // The leader ignores a request that it is already confirming.
@@ -141,7 +141,7 @@ impl<'a> Exchange<'a> {
 }
 
 /// Whether an event changes a server's role or term in a way that aborts its unconfirmed reads.
-pub fn aborts_reads(event: &Event, server: ServerId) -> bool {
+pub(super) fn aborts_reads(event: &Event, server: ServerId) -> bool {
     let Some(fact) = reported(event, server) else { return false };
     matches!(
         fact,

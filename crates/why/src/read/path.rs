@@ -11,7 +11,7 @@ use raftbank_bank::server::Fact;
 use raftbank_sim::trace::{Event, EventKind};
 
 /// Returns the legs of the attempt that was answered, or else of the latest one that arrived.
-pub fn legs(history: &RequestHistory<'_>) -> Vec<Leg> {
+pub(crate) fn legs(history: &RequestHistory<'_>) -> Vec<Leg> {
     let mut legs = Vec::new();
     let arrival = last_arrival(history).and_then(|arrival| Some((arrival, receiver(arrival)?)));
     let left = arrival.and_then(|(arrival, server)| departure(history, server, arrival));

@@ -19,7 +19,7 @@ use raftbank_sim::trace::{Event, EventId};
 
 /// Returns the phases of a visit in their order; `None` if the trace cannot tell. The phases of a
 /// lost balance check are true only until it was lost.
-pub fn of<'a>(history: &RequestHistory<'a>, visit: &Visit<'a>) -> Option<Vec<Phase<'a>>> {
+pub(super) fn of<'a>(history: &RequestHistory<'a>, visit: &Visit<'a>) -> Option<Vec<Phase<'a>>> {
     let end = match visit.end {
         End::Left(left) => Some(left),
         End::Open | End::Lost { .. } => None,
@@ -38,7 +38,7 @@ pub fn of<'a>(history: &RequestHistory<'a>, visit: &Visit<'a>) -> Option<Vec<Pha
 }
 
 /// Collects the read-index messages of a follower's visit.
-pub fn exchange<'a>(
+pub(super) fn exchange<'a>(
     history: &RequestHistory<'a>,
     visit: &Visit<'a>,
     read: Read<'a>,

@@ -26,7 +26,7 @@ use raftbank_text::list_or_nobody;
 
 /// Locates a balance check at a server that may still answer it. Of several such servers, the one
 /// that got it last is the one that the client is waiting for.
-pub fn location(history: &RequestHistory<'_>) -> Option<Location> {
+pub(crate) fn location(history: &RequestHistory<'_>) -> Option<Location> {
     let context = &history.context;
     let readers = context.up().filter_map(|server| {
         let read = pending_read(server, history.id)?;
@@ -48,7 +48,7 @@ pub fn location(history: &RequestHistory<'_>) -> Option<Location> {
 }
 
 /// Describes a read that Raft has aborted. Its server remembers it until its next sync.
-pub fn aborted(history: &RequestHistory<'_>) -> Option<Location> {
+pub(crate) fn aborted(history: &RequestHistory<'_>) -> Option<Location> {
     let server = history.context.up().find(|server| {
         let read = pending_read(server, history.id);
         read.is_some_and(|read| server.raft().read_stage(read).is_none())
@@ -65,7 +65,7 @@ pub fn aborted(history: &RequestHistory<'_>) -> Option<Location> {
 
 /// Whether a running follower or learner reaches a leader that can commit. Its reads need no other
 /// server.
-pub fn reaches_able_leader(context: &ExplainContext<'_>, id: ServerId) -> bool {
+pub(crate) fn reaches_able_leader(context: &ExplainContext<'_>, id: ServerId) -> bool {
     let leader = context.server(id).and_then(|server| server.raft().leader());
     context.is_running(id)
         && leader.is_some_and(|leader| {
@@ -76,7 +76,7 @@ pub fn reaches_able_leader(context: &ExplainContext<'_>, id: ServerId) -> bool {
 }
 
 /// Explains why a read-index message between a follower and its leader has not arrived.
-pub fn undelivered<'a>(
+pub(super) fn undelivered<'a>(
     context: &ExplainContext<'a>,
     tracked: &TrackedMessage<'a>,
     follower: ServerId,

@@ -13,7 +13,7 @@ use raftbank_sim::trace::{Event, EventId, EventKind};
 /// Returns the id of the first event after the timeout of the read that began in `started`,
 /// assuming that nothing else ended the read. That may be the id of the next event, which has not
 /// happened yet. `None` if the read's time is not up.
-pub fn expiry(
+pub(super) fn expiry(
     history: &RequestHistory<'_>,
     server: ServerId,
     started: &Event,

@@ -21,11 +21,11 @@ use raftbank_raft::{AppendOutcome, Message, ReadId};
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// An id after that of every event.
-pub const NEVER: EventId = EventId(u64::MAX);
+pub(super) const NEVER: EventId = EventId(u64::MAX);
 
 /// The stay of a balance check at one server.
 #[derive(Clone, Copy)]
-pub struct Visit<'a> {
+pub(super) struct Visit<'a> {
     pub server: ServerId,
     /// The arrival that began it.
     pub arrival: &'a Event,
@@ -35,7 +35,7 @@ pub struct Visit<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub struct Read<'a> {
+pub(super) struct Read<'a> {
     /// The arrival, or the later event in which the server learned of a leader.
     pub started: &'a Event,
     /// The leader that must confirm the read, which may be the server itself.
@@ -43,7 +43,7 @@ pub struct Read<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub enum End<'a> {
+pub(super) enum End<'a> {
     /// The server still has it, and may answer it.
     Open,
     /// The server replied to it or relayed it in this event.
@@ -55,7 +55,7 @@ pub enum End<'a> {
 impl<'a> Visit<'a> {
     /// Returns the visit that an arrival of the request began or fell into; `None` if the trace
     /// cannot tell.
-    pub fn including(history: &RequestHistory<'a>, arrival: &Event) -> Option<Self> {
+    pub(super) fn including(history: &RequestHistory<'a>, arrival: &Event) -> Option<Self> {
         let server = receiver(arrival)?;
         let events = history.events.iter().copied().take_while(|event| event.id <= arrival.id);
         let mut arrivals = events.filter(|event| receiver(event) == Some(server));
@@ -73,7 +73,7 @@ impl<'a> Visit<'a> {
     }
 
     /// Whether the server no longer had the balance check just before an event.
-    pub fn is_over_at(&self, event: &Event) -> bool {
+    pub(super) fn is_over_at(&self, event: &Event) -> bool {
         match self.end {
             End::Open => false,
             End::Left(left) => left.id < event.id,
@@ -125,7 +125,7 @@ impl<'a> Visit<'a> {
 }
 
 /// Returns the server that an event delivers a message to.
-pub fn receiver(event: &Event) -> Option<ServerId> {
+pub(crate) fn receiver(event: &Event) -> Option<ServerId> {
     let EventKind::Arrived(envelope) = &event.what else { return None };
     match envelope.to {
         Endpoint::Server(server) => Some(server),
@@ -134,7 +134,7 @@ pub fn receiver(event: &Event) -> Option<ServerId> {
 }
 
 /// Returns the first event after `since` in which a server replied to the request or relayed it.
-pub fn departure<'a>(
+pub(crate) fn departure<'a>(
     history: &RequestHistory<'a>,
     server: ServerId,
     since: &Event,
@@ -145,7 +145,7 @@ pub fn departure<'a>(
 }
 
 /// Returns the read that a server has for a request now.
-pub fn pending_read(server: &Server, id: RequestId) -> Option<ReadId> {
+pub(super) fn pending_read(server: &Server, id: RequestId) -> Option<ReadId> {
     server.waiting_reads().find(|(_, request)| *request == id).map(|(read, _)| read)
 }
 

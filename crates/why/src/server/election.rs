@@ -62,7 +62,7 @@ impl ElectionWin {
 }
 
 /// Returns why a server started its current election or pre-vote, if the trace still shows it.
-pub fn election_cause(context: &ExplainContext<'_>, id: ServerId) -> Option<ElectionCause> {
+pub(crate) fn election_cause(context: &ExplainContext<'_>, id: ServerId) -> Option<ElectionCause> {
     Some(match trigger(origin(context, id)?)? {
         Trigger::Timeout => ElectionCause::Timeout,
         Trigger::Nudge(_) => ElectionCause::Nudge,
@@ -71,7 +71,7 @@ pub fn election_cause(context: &ExplainContext<'_>, id: ServerId) -> Option<Elec
 }
 
 /// Returns the event in which a server last became a candidate or pre-candidate.
-pub fn campaign_start<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
+pub(crate) fn campaign_start<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
     context.newest_fact(id, |fact| {
         matches!(fact, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_))
     })
@@ -79,7 +79,7 @@ pub fn campaign_start<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<
 
 /// Returns the event that set off a server's campaign, directly or by way of a pre-vote. If a won
 /// pre-vote made it a candidate, this is the event that set off the pre-vote.
-pub fn origin<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
+pub(crate) fn origin<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
     let cause = context.cause(campaign_start(context, id)?)?;
     if trigger(cause).is_some() {
         return Some(cause);
@@ -88,7 +88,7 @@ pub fn origin<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Even
 }
 
 /// Classifies an event that can start a campaign.
-pub fn trigger(cause: &Event) -> Option<Trigger> {
+pub(crate) fn trigger(cause: &Event) -> Option<Trigger> {
     match &cause.what {
         EventKind::Timer(_) => Some(Trigger::Timeout),
         EventKind::Acted(action) => match action.kind() {

@@ -7,7 +7,7 @@ use raftbank_bank::server::Server;
 use raftbank_sim::sim::Node;
 
 /// Amends the answer about a server that is up, if it is stopping.
-pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
+pub(super) fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
     let id = server.id();
     if !context.world.node(id).is_some_and(Node::is_stopping) {
         return answer;

@@ -23,7 +23,7 @@ const FAILURE: u8 = 1;
 const UNREADABLE: u8 = 2;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     #[arg(required_unless_present = "print", help = file_help())]
     file: Option<String>,
     /// Prints the unchanged script, to start from.
@@ -57,7 +57,7 @@ enum ChangeError {
 }
 
 /// Searches, and prints the result. Without a file, `--print` was given: it prints the script.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     let Some(file) = &arguments.file else {
         terminal::print(FIGURE_2);
         return ExitCode::SUCCESS;

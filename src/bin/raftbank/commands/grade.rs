@@ -22,7 +22,7 @@ const COLUMN_WIDTH_MAX: usize = 60;
 const BAR_WIDTH: usize = 10;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// The links that students handed in, or files that have them: a list, saved mail, or a form's
     /// export as CSV. A folder or a ZIP file stands for the files in it, and '-' reads standard
     /// input. Quote each link, because the shell takes an '&' for a command.
@@ -35,7 +35,7 @@ pub struct Arguments {
 }
 
 /// Grades all links. The exit code is 1 if a submission has no link, or one that cannot be read.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     // Every argument gets at least one row, even if it is unreadable, so that no work goes missing.
     let mut class = Class::default();
     for (number, argument) in (1..).zip(&arguments.sources) {

@@ -6,11 +6,11 @@
 use clap::Command;
 
 /// The end of the program's own help.
-pub const WHERE_TO_READ_ON: &str = "'raftbank help COMMAND' shows a command's flags and examples.\n\n\
+pub(super) const WHERE_TO_READ_ON: &str = "'raftbank help COMMAND' shows a command's flags and examples.\n\n\
     The manual begins at docs/README.md in the source, and at site/manual/index.html in a \
     release's archive.";
 
-pub struct Notes {
+pub(super) struct Notes {
     command: &'static str,
     /// The lines of a shell script.
     pub examples: &'static [&'static str],
@@ -18,14 +18,14 @@ pub struct Notes {
 }
 
 impl Notes {
-    pub fn of(command: &Command) -> &'static Self {
+    pub(super) fn of(command: &Command) -> &'static Self {
         let notes = NOTES.iter().find(|notes| notes.command == command.get_name());
         notes.expect("every command has notes")
     }
 }
 
 /// Adds its notes to a command's help. A command that this build lacks says only that.
-pub fn with_notes(command: Command) -> Command {
+pub(super) fn with_notes(command: Command) -> Command {
     if command.get_after_help().is_some() {
         return command;
     }

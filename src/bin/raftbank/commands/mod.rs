@@ -28,7 +28,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 /// A bank on a proof-of-work blockchain, replicated with Raft: watch it, break it and check it.
 #[derive(Parser)]
 #[command(version, max_term_width = 100, after_help = help::WHERE_TO_READ_ON)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(subcommand)]
     command: Command,
 }
@@ -64,7 +64,7 @@ enum Command {
 }
 
 /// Parses the command line and runs the subcommand.
-pub fn main() -> ExitCode {
+pub(crate) fn main() -> ExitCode {
     let matches = program().try_get_matches().unwrap_or_else(|error| {
         let command = std::env::args_os().nth(1).unwrap_or_default();
         tips::with_tips(error, &command.to_string_lossy()).exit()

@@ -10,17 +10,17 @@ const HOW_TO_GET_IT: &str = "This program was built without the page. Install it
 
 #[derive(clap::Args)]
 #[command(after_help = HOW_TO_GET_IT)]
-pub struct Arguments {
+pub(super) struct Arguments {
     #[arg(hide = true, allow_hyphen_values = true)]
     ignored: Vec<String>,
 }
 
-pub fn main(_: &Arguments) -> ExitCode {
+pub(super) fn main(_: &Arguments) -> ExitCode {
     errln!("{HOW_TO_GET_IT}");
     ExitCode::from(2)
 }
 
-pub fn open_logs(_: Port, _: Vec<(String, Vec<u8>)>) -> ExitCode {
+pub(super) fn open_logs(_: Port, _: Vec<(String, Vec<u8>)>) -> ExitCode {
     errln!("{HOW_TO_GET_IT}");
     ExitCode::from(2)
 }

@@ -7,12 +7,12 @@ const WHERE_IT_RUNS: &str = "`raftbank test` needs Linux or macOS. On Windows, r
 
 #[derive(clap::Args)]
 #[command(after_help = WHERE_IT_RUNS)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[arg(hide = true, allow_hyphen_values = true)]
     ignored: Vec<String>,
 }
 
-pub fn main(_: &Arguments) -> ExitCode {
+pub(crate) fn main(_: &Arguments) -> ExitCode {
     errln!("{WHERE_IT_RUNS}");
     ExitCode::from(2)
 }

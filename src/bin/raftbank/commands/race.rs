@@ -16,7 +16,7 @@ use std::process::ExitCode;
 const TRIALS: RangeInclusive<u64> = 1..=10_000_000;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// The attacker's share of the hash rate, from 0.01 to 0.9.
     #[arg(long, default_value = "0.3", allow_hyphen_values = true)]
     share: String,
@@ -38,7 +38,7 @@ pub struct Arguments {
 #[error("write a whole number from {} to {}", .0.start(), .0.end())]
 struct OutOfRange(RangeInclusive<u64>);
 
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     let settings = match RaceSettings::parse(&arguments.share, &arguments.confirmations) {
         Ok(settings) => settings,
         Err(error) => {

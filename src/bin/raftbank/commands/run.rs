@@ -32,7 +32,7 @@ const BAD_ARGUMENTS: u8 = 2;
 struct SettingsOfOwn;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// A run as the page exports it, a link to one, a file with a scenario or with lines of 'from to
     /// amount', or a scenario of the library by its name; '-' reads standard input. The link of a
     /// solved challenge is graded again.
@@ -80,7 +80,7 @@ pub struct Arguments {
 
 /// Replays the run. The exit code is 1 if it cannot be read, differs from its seal or expectations,
 /// or violates an invariant.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     if arguments.list {
         list();
         return ExitCode::SUCCESS;

@@ -21,7 +21,7 @@ use std::process::ExitCode;
 use std::{fs, io};
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// An exported run or a link, whose settings are searched; '-' reads standard input. Without
     /// one, those of a new bank.
     run: Option<String>,
@@ -59,7 +59,7 @@ enum SettingsError {
 }
 
 /// The exit code is 1 if a failure was found, and 2 if the search could not be made.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     run(arguments).unwrap_or_else(|error| {
         errln!("{error}");
         ExitCode::from(2)

@@ -1,6 +1,6 @@
 //! `raftbank serve`: the page that `build.rs` embedded.
 
-pub use raftbank_host::Options as Arguments;
+pub(crate) use raftbank_host::Options as Arguments;
 
 use super::port::Port;
 use crate::support::terminal::{errln, outln};
@@ -13,7 +13,7 @@ use std::process::ExitCode;
 
 const FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(crate) fn main(arguments: &Arguments) -> ExitCode {
     let Err(error) = serve(arguments);
     errln!("{error}");
     ExitCode::from(2)
@@ -30,7 +30,7 @@ fn serve(arguments: &Arguments) -> Result<Infallible, HostError> {
 
 /// Serves the page with the files of `--open`, on the loopback interface only. Their folder
 /// has a random name, which keeps them from other users and web sites on this machine.
-pub fn open_logs(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
+pub(crate) fn open_logs(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
     let Err(error) = serve_logs(port.number.unwrap_or(0), files);
     errln!("{error}");
     ExitCode::from(2)

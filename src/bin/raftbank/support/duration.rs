@@ -5,10 +5,10 @@ use std::ops::RangeInclusive;
 
 #[derive(Debug, thiserror::Error)]
 #[error("write a duration from {} to {}, such as 0.5s or 2min", .0.start(), .0.end())]
-pub struct InvalidDuration(RangeInclusive<Span>);
+pub(crate) struct InvalidDuration(RangeInclusive<Span>);
 
 /// Returns the parser of a flag whose value lies in `range`. A number alone counts in `unit`.
-pub fn parser(
+pub(crate) fn parser(
     unit: Span,
     range: RangeInclusive<Span>,
 ) -> impl Fn(&str) -> Result<Span, InvalidDuration> + Clone {

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 #[derive(Debug, thiserror::Error)]
-pub enum EvidenceError {
+pub(crate) enum EvidenceError {
     #[error(
         "nobody signs in this run: the rule 'signatures' is off. Write on=signatures in the \
          scenario's 'cluster' line, or use --state, which needs no signatures"
@@ -27,7 +27,7 @@ pub enum EvidenceError {
 }
 
 /// Writes the evidence into a folder. Returns lines that say what was written, and what is missing.
-pub fn write(world: &World, folder: &Path) -> Result<Vec<String>, EvidenceError> {
+pub(crate) fn write(world: &World, folder: &Path) -> Result<Vec<String>, EvidenceError> {
     if world.setup().keys.is_none() {
         return Err(EvidenceError::Unsigned);
     }

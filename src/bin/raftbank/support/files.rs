@@ -12,7 +12,7 @@ use walkdir::WalkDir;
 const MAX_FILES: usize = 10_000;
 
 #[derive(Debug, thiserror::Error)]
-pub enum FindError {
+pub(crate) enum FindError {
     #[error(transparent)]
     Io(#[from] io::Error),
     #[error("no file matches this pattern")]
@@ -28,13 +28,16 @@ pub enum FindError {
 /// Returns the files that an argument names, in the order of their names. An `extension` selects
 /// among the files of a folder. A file that is named directly is always returned, even if it is
 /// missing, and so is `-`.
-pub fn find(argument: &Path, extension: Option<&'static str>) -> Result<Vec<PathBuf>, FindError> {
+pub(crate) fn find(
+    argument: &Path,
+    extension: Option<&'static str>,
+) -> Result<Vec<PathBuf>, FindError> {
     find_except(argument, extension, |name| name.starts_with('.'))
 }
 
 /// Like [`find`], with the caller's own test for the hidden names in a folder. The name of a folder
 /// ends in `/`.
-pub fn find_except(
+pub(crate) fn find_except(
     argument: &Path,
     extension: Option<&'static str>,
     is_hidden: fn(&str) -> bool,

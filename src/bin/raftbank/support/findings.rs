@@ -20,18 +20,18 @@ use std::path::{Path, PathBuf};
 
 /// The result of one seed.
 #[derive(Clone)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     Passed(Report),
     /// An invariant was violated, or an assertion in the engine failed.
     Failed(Failure),
 }
 
 impl Outcome {
-    pub fn failed(&self) -> bool {
+    pub(crate) fn failed(&self) -> bool {
         !matches!(self, Self::Passed(_))
     }
 
-    pub fn events(&self) -> u64 {
+    pub(crate) fn events(&self) -> u64 {
         match self {
             Self::Passed(report) => report.events,
             Self::Failed(failure) => failure.events,
@@ -41,7 +41,7 @@ impl Outcome {
 
 /// Totals over all seeds. The totals of several ranges can be added.
 #[derive(Default)]
-pub struct Totals {
+pub(crate) struct Totals {
     pub passed: u64,
     pub failed: u64,
     pub events: u64,
@@ -50,7 +50,7 @@ pub struct Totals {
 
 impl Totals {
     /// Adds a seed.
-    pub fn add(&mut self, outcome: &Outcome) {
+    pub(crate) fn add(&mut self, outcome: &Outcome) {
         self.events += outcome.events();
         match outcome {
             Outcome::Passed(report) => {
@@ -65,7 +65,7 @@ impl Totals {
     }
 
     /// Prints the totals.
-    pub fn print(&self, as_json: bool, is_interrupted: bool) {
+    pub(crate) fn print(&self, as_json: bool, is_interrupted: bool) {
         let Self { passed, failed, events, virtual_us } = self;
         if as_json {
             let mut line = json!({
@@ -85,20 +85,20 @@ impl Totals {
 
 /// The number of seeds that have reached each situation.
 #[derive(Default)]
-pub struct SituationCounts {
+pub(crate) struct SituationCounts {
     seeds: BTreeMap<Situation, u64>,
 }
 
 impl SituationCounts {
     /// Adds the situations of one seed.
-    pub fn add(&mut self, reached: &[Situation]) {
+    pub(crate) fn add(&mut self, reached: &[Situation]) {
         for situation in reached {
             *self.seeds.entry(*situation).or_default() += 1;
         }
     }
 
     /// Prints a line for each situation, even if no seed has reached it.
-    pub fn print(&self, as_json: bool) {
+    pub(crate) fn print(&self, as_json: bool) {
         if !as_json {
             outln!("{:>8}  situation", "seeds");
         }
@@ -118,7 +118,7 @@ impl SituationCounts {
 
 /// A failing run, and the kind of search that found it.
 #[derive(Clone)]
-pub enum Found {
+pub(crate) enum Found {
     Swarm(Failure),
     Deep(Finding),
 }
@@ -140,7 +140,7 @@ impl Found {
     }
 
     /// Shrinks the run with at most `executions` replays. Returns nothing after Ctrl-C.
-    pub fn shrink(&self, executions: u32, interrupt: &Interrupt) -> Option<Shrunk> {
+    pub(crate) fn shrink(&self, executions: u32, interrupt: &Interrupt) -> Option<Shrunk> {
         let found = self.clone();
         unless_interrupted(self.failure().seed, interrupt, move || match found {
             Self::Swarm(failure) => shrink(&failure, executions),
@@ -149,7 +149,7 @@ impl Found {
     }
 
     /// Prints the failure, and shrinks and saves its run. The files go into the folder `out`.
-    pub fn print(&self, as_json: bool, out: &Path, executions: u32, interrupt: &Interrupt) {
+    pub(crate) fn print(&self, as_json: bool, out: &Path, executions: u32, interrupt: &Interrupt) {
         // Shrinking can take minutes, so a reader learns of the failure before it.
         let failure = self.failure();
         if !as_json {
@@ -187,7 +187,7 @@ impl Found {
 }
 
 /// Returns the JSON line of a seed that passed.
-pub fn passed(report: &Report) -> serde_json::Value {
+pub(crate) fn passed(report: &Report) -> serde_json::Value {
     let mut line = json!({
         "seed": report.seed, "passed": true, "servers": report.servers,
         "events": report.events, "virtual_us": report.time.0,

@@ -12,7 +12,7 @@ use std::time::Duration;
 use std::{process, thread};
 
 /// The sentence that marks a result as incomplete.
-pub const PARTIAL: &str = "Interrupted, so this result is partial.";
+pub(crate) const PARTIAL: &str = "Interrupted, so this result is partial.";
 
 /// The status that shells report for a program that SIGINT ended.
 const INTERRUPTED: i32 = 130;
@@ -23,7 +23,7 @@ const SAME_PRESS: Duration = Duration::from_millis(50);
 
 /// A guard that records the first Ctrl-C. A second one, or one after the guard is dropped, ends the
 /// program at once. A program therefore makes only one guard.
-pub struct Interrupt {
+pub(crate) struct Interrupt {
     has_come: Arc<AtomicBool>,
     /// Whether the next Ctrl-C ends the program.
     is_fatal: Arc<AtomicBool>,
@@ -31,7 +31,7 @@ pub struct Interrupt {
 
 impl Interrupt {
     /// Starts to catch Ctrl-C. If the system refuses, Ctrl-C ends the program as usual.
-    pub fn catch() -> Self {
+    pub(crate) fn catch() -> Self {
         let has_come = Arc::new(AtomicBool::new(false));
         let is_fatal = Arc::new(AtomicBool::new(false));
         let guard = Self { has_come: has_come.clone(), is_fatal: is_fatal.clone() };
@@ -54,12 +54,12 @@ impl Interrupt {
         guard
     }
 
-    pub fn has_come(&self) -> bool {
+    pub(crate) fn has_come(&self) -> bool {
         self.has_come.load(SeqCst)
     }
 
     /// Stops catching Ctrl-C, and calls [`exit`] if it has come.
-    pub fn finish(self) {
+    pub(crate) fn finish(self) {
         self.is_fatal.store(true, SeqCst);
         if self.has_come() {
             exit();
@@ -74,7 +74,7 @@ impl Drop for Interrupt {
 }
 
 /// Ends the program as Ctrl-C would have, without running destructors. A shell reports 130.
-pub fn exit() -> ! {
+pub(crate) fn exit() -> ! {
     let _ = io::stdout().flush();
     // A shell stops its loop or script only if the signal itself ended the program.
     if cfg!(unix) {

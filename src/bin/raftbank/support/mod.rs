@@ -1,19 +1,19 @@
 //! Code that several subcommands share.
 
-pub mod columns;
+pub(crate) mod columns;
 // Only `raftbank test` has such flags.
 #[cfg(unix)]
-pub mod duration;
-pub mod evidence;
-pub mod files;
-pub mod findings;
-pub mod interrupt;
-pub mod names;
-pub mod open_run;
-pub mod playable;
-pub mod seed_thread;
-pub mod solution;
-pub mod source;
-pub mod state;
-pub mod terminal;
-pub mod trace;
+pub(crate) mod duration;
+pub(crate) mod evidence;
+pub(crate) mod files;
+pub(crate) mod findings;
+pub(crate) mod interrupt;
+pub(crate) mod names;
+pub(crate) mod open_run;
+pub(crate) mod playable;
+pub(crate) mod seed_thread;
+pub(crate) mod solution;
+pub(crate) mod source;
+pub(crate) mod state;
+pub(crate) mod terminal;
+pub(crate) mod trace;

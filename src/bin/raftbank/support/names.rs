@@ -11,23 +11,23 @@ use raftbank_text::spelling::{self, normalize};
 const PREFIX_MIN: usize = 4;
 
 /// Returns the parser of a rule, with which clap lists, suggests and completes the names.
-pub fn rule_parser() -> impl TypedValueParser<Value = Rule> {
+pub(crate) fn rule_parser() -> impl TypedValueParser<Value = Rule> {
     PossibleValuesParser::new(Rule::ALL.map(Rule::name)).try_map(|name| name.parse::<Rule>())
 }
 
 /// Returns the names of the lessons and of the prepared runs of `raftbank compare`.
-pub fn playable() -> impl Iterator<Item = &'static str> + Clone {
+pub(crate) fn playable() -> impl Iterator<Item = &'static str> + Clone {
     let lessons = LIBRARY.iter().map(|lesson| lesson.name);
     lessons.chain(Example::ALL.iter().map(|example| example.name))
 }
 
 /// Returns the names of the suggested changes of `raftbank change`.
-pub fn changes() -> impl Iterator<Item = &'static str> + Clone {
+pub(crate) fn changes() -> impl Iterator<Item = &'static str> + Clone {
     SUGGESTIONS.iter().map(|change| change.name)
 }
 
 /// Returns the known name that a misspelt or unfinished one most likely means.
-pub fn closest(
+pub(crate) fn closest(
     typed: &str,
     mut known: impl Iterator<Item = &'static str> + Clone,
 ) -> Option<&'static str> {

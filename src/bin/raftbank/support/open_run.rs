@@ -15,10 +15,10 @@ use raftbank_engine::payment_file;
 use std::error::Error;
 
 /// Simulation steps between progress updates.
-pub const STEPS_PER_UPDATE: u64 = 1000;
+pub(crate) const STEPS_PER_UPDATE: u64 = 1000;
 
 /// Returns the name of an argument in a message. A link is too long to repeat.
-pub fn display_name(argument: &str) -> String {
+pub(crate) fn display_name(argument: &str) -> String {
     if is_link(argument) { "the link".to_owned() } else { source::name(argument) }
 }
 
@@ -27,7 +27,7 @@ fn is_link(argument: &str) -> bool {
 }
 
 /// The runs that a file or link contains, and what is known about their source.
-pub struct Opened {
+pub(crate) struct Opened {
     /// At least one.
     pub parts: Vec<Part>,
     /// The first line of the run's scenario text, which says what it shows.
@@ -45,14 +45,14 @@ pub struct Opened {
 }
 
 /// One run of a file.
-pub enum Part {
+pub(crate) enum Part {
     /// A run that was saved. Only a replay shows what happens in it.
     Stored(Box<Run>),
     Played(Box<Played>),
 }
 
 /// A run of a scenario, which has been played under the checkers already.
-pub struct Played {
+pub(crate) struct Played {
     pub simulation: Simulation,
     pub transcript: Vec<String>,
     pub summary: Summary,
@@ -61,7 +61,7 @@ pub struct Played {
 impl Opened {
     /// Reads a run, or plays a scenario. `text` is the content of the argument `file`. A file of
     /// payments is played in a bank with the settings `bank`.
-    pub fn of(file: &str, text: &str, bank: Config) -> Result<Self, Box<dyn Error>> {
+    pub(crate) fn of(file: &str, text: &str, bank: Config) -> Result<Self, Box<dyn Error>> {
         if payment_file::is_payment_file(text) {
             let reading = payment_file::read(text)?;
             let opened = play_scenario(reading.scenario(bank)?, &reading.lines())?;
@@ -75,7 +75,7 @@ impl Opened {
         Ok(Self::stored(Run::from_json(text)?, claim))
     }
 
-    pub fn stored(run: Run, claim: String) -> Self {
+    pub(crate) fn stored(run: Run, claim: String) -> Self {
         Self {
             parts: vec![Part::Stored(Box::new(run))],
             claim,
@@ -127,16 +127,16 @@ fn play_scenario(scenario: Scenario, lines: &[usize]) -> Result<Opened, Scenario
 }
 
 /// A function that prints the events after an id, and returns the last id.
-pub type Print = fn(EventId, &Simulation) -> EventId;
+pub(crate) type Print = fn(EventId, &Simulation) -> EventId;
 
 /// A run that has been replayed to its end.
-pub struct Replayed {
+pub(crate) struct Replayed {
     pub replay: Replay,
     pub summary: Summary,
 }
 
 /// Replays a run that was saved. It may need an older revision of the engine.
-pub fn reopen(run: &Run, print: Option<Print>) -> Result<Replayed, RunError> {
+pub(crate) fn reopen(run: &Run, print: Option<Print>) -> Result<Replayed, RunError> {
     // Opening may restart on another engine revision, so print events only in a second replay.
     let opened = finish(run.clone().open()?, None);
     if print.is_none() {
@@ -150,7 +150,7 @@ pub fn reopen(run: &Run, print: Option<Print>) -> Result<Replayed, RunError> {
 }
 
 /// Replays a run, and computes its seal, a checksum of its events.
-pub fn replay(run: Run, print: Option<Print>) -> Result<Replayed, RunError> {
+pub(crate) fn replay(run: Run, print: Option<Print>) -> Result<Replayed, RunError> {
     finish(run.replay_sealing()?, print)
 }
 

@@ -12,7 +12,7 @@ use raftbank::sim::run::link::{self, LinkError};
 use raftbank_engine::payment_file::is_payment_file;
 
 #[derive(Debug, thiserror::Error)]
-pub enum PlayableError {
+pub(crate) enum PlayableError {
     #[error(transparent)]
     Source(#[from] SourceError),
     #[error(transparent)]
@@ -51,7 +51,7 @@ pub enum PlayableError {
 }
 
 /// Returns the text of the run or scenario that an argument names, and the options of its link.
-pub fn read(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
+pub(crate) fn read(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
     // A file comes first. Without one, the argument may be the name of a lesson, which a folder of
     // the same name does not hide.
     match read_file_or_link(argument) {
@@ -74,7 +74,7 @@ pub fn read(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
 }
 
 /// Like [`read`], but does not take the argument for the name of a lesson.
-pub fn read_file_or_link(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
+pub(crate) fn read_file_or_link(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
     if let Some(link) = Link::find(argument) {
         return Ok((follow(link)?, LinkOptions::find(argument)));
     }
@@ -109,7 +109,7 @@ fn hint(closest: &Option<&str>) -> String {
 }
 
 /// Fails for a homework link, which only `raftbank grade` reads.
-pub fn refuse_homework(argument: &str) -> Result<(), PlayableError> {
+pub(crate) fn refuse_homework(argument: &str) -> Result<(), PlayableError> {
     match Link::find(argument) {
         Some(Link::Homework(_)) => Err(PlayableError::Homework),
         _ => Ok(()),

@@ -19,7 +19,7 @@ const NAME_PREFIX: &str = "seed ";
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Does the work for a seed on a thread with its name, and waits for the result.
-pub fn with_seed<T: Send>(seed: u64, work: impl FnOnce() -> T + Send) -> T {
+pub(crate) fn with_seed<T: Send>(seed: u64, work: impl FnOnce() -> T + Send) -> T {
     thread::scope(|scope| {
         let worker = builder(seed).spawn_scoped(scope, work).expect("a thread can be started");
         worker.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
@@ -27,7 +27,7 @@ pub fn with_seed<T: Send>(seed: u64, work: impl FnOnce() -> T + Send) -> T {
 }
 
 /// Like [`with_seed`], but stops waiting at Ctrl-C. The work then goes on until the program ends.
-pub fn unless_interrupted<T: Send + 'static>(
+pub(crate) fn unless_interrupted<T: Send + 'static>(
     seed: u64,
     interrupt: &Interrupt,
     work: impl FnOnce() -> T + Send + 'static,
@@ -56,7 +56,7 @@ fn builder(seed: u64) -> thread::Builder {
 
 /// Prints each place that panics once: shrinking a run repeats its panic hundreds of times. Where
 /// panics abort, the first one is reported as the failure of its seed, with exit code 1.
-pub fn report_panics(as_json: bool) {
+pub(crate) fn report_panics(as_json: bool) {
     let reported = Mutex::new(BTreeSet::new());
     let print = panic::take_hook();
     panic::set_hook(Box::new(move |panic| {

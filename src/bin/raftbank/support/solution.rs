@@ -6,7 +6,7 @@ use raftbank::sim::run::link;
 use raftbank_grade::Review;
 use std::error::Error;
 
-pub struct Graded {
+pub(crate) struct Graded {
     /// The run up to where the solution was decided.
     pub run: Run,
     /// Output lines: the challenge, the actions and the verdict.
@@ -15,7 +15,7 @@ pub struct Graded {
 }
 
 /// Grades the solution in a link's `code`. `text` is the challenge that the link names or holds.
-pub fn grade(text: &str, code: &str) -> Result<Graded, Box<dyn Error>> {
+pub(crate) fn grade(text: &str, code: &str) -> Result<Graded, Box<dyn Error>> {
     let submission = Submission::from_json(&link::read_text(code)?)?;
     let Review { title, fingerprint, grade, .. } = raftbank_grade::review(text, &submission)?;
     let mut report = vec![match fingerprint {

@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 const NAME_BYTES_MAX: usize = 260;
 
 #[derive(Debug, thiserror::Error)]
-pub enum SourceError {
+pub(crate) enum SourceError {
     #[error(transparent)]
     Io(#[from] io::Error),
     #[error(transparent)]
@@ -25,7 +25,7 @@ pub enum SourceError {
 }
 
 /// Returns the text of a file, whatever its encoding and line endings are.
-pub fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
+pub(crate) fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
     Ok(input::decode(&read_bytes(path)?)?)
 }
 
@@ -36,7 +36,7 @@ fn read_bytes(path: impl AsRef<Path>) -> Result<Vec<u8>, SourceError> {
     Ok(bytes)
 }
 
-pub fn open(path: impl AsRef<Path>) -> Result<Box<dyn Read>, SourceError> {
+pub(crate) fn open(path: impl AsRef<Path>) -> Result<Box<dyn Read>, SourceError> {
     static IS_STDIN_TAKEN: AtomicBool = AtomicBool::new(false);
     if is_stdin(&path) {
         // A second reader would silently get an empty file.
@@ -57,12 +57,12 @@ pub fn open(path: impl AsRef<Path>) -> Result<Box<dyn Read>, SourceError> {
     Ok(Box::new(file))
 }
 
-pub fn is_stdin(path: impl AsRef<Path>) -> bool {
+pub(crate) fn is_stdin(path: impl AsRef<Path>) -> bool {
     path.as_ref().as_os_str() == "-"
 }
 
 /// Returns the name of a file in a message.
-pub fn name(path: impl AsRef<Path>) -> String {
+pub(crate) fn name(path: impl AsRef<Path>) -> String {
     let path = path.as_ref();
     if is_stdin(path) {
         return "stdin".to_owned();

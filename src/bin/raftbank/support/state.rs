@@ -9,7 +9,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 #[derive(Debug, thiserror::Error)]
-pub enum StateError {
+pub(crate) enum StateError {
     #[error("{} is not from this run, so no state was written. Choose an empty folder", .0.display())]
     OtherRun(PathBuf),
     #[error("{} is a file, but --state needs a folder", .0.display())]
@@ -19,7 +19,7 @@ pub enum StateError {
 }
 
 /// Writes a file for each server into a folder, and replaces none. Returns a line for the user.
-pub fn write(world: &World, folder: &Path) -> Result<String, StateError> {
+pub(crate) fn write(world: &World, folder: &Path) -> Result<String, StateError> {
     if folder.is_file() {
         return Err(StateError::NotAFolder(folder.to_owned()));
     }

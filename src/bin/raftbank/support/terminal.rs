@@ -22,7 +22,7 @@ macro_rules! errln {
 
 pub(crate) use {errln, outln};
 
-pub fn print(text: &str) {
+pub(crate) fn print(text: &str) {
     if !try_print(text) {
         std::process::exit(BROKEN_PIPE);
     }
@@ -30,7 +30,7 @@ pub fn print(text: &str) {
 
 /// Prints to standard output. Returns false if the pipe is closed, so that the caller can still
 /// return its exit code.
-pub fn try_print(text: &str) -> bool {
+pub(crate) fn try_print(text: &str) -> bool {
     match io::stdout().write_all(escape(text).as_bytes()) {
         Ok(()) => true,
         Err(error) if error.kind() == ErrorKind::BrokenPipe => false,
@@ -41,7 +41,7 @@ pub fn try_print(text: &str) -> bool {
     }
 }
 
-pub fn print_error(line: &str) {
+pub(crate) fn print_error(line: &str) {
     // There is nowhere left to report a failure.
     let _ = writeln!(io::stderr(), "{}", escape(line));
 }
@@ -62,18 +62,18 @@ fn escape(text: &str) -> String {
 }
 
 /// Reports the progress of a long task on standard error. A short task prints nothing.
-pub struct Progress {
+pub(crate) struct Progress {
     task: &'static str,
     shown_at: Instant,
 }
 
 impl Progress {
-    pub fn start(task: &'static str) -> Self {
+    pub(crate) fn start(task: &'static str) -> Self {
         Self { task, shown_at: Instant::now() }
     }
 
     /// `done` goes from 0 to 1.
-    pub fn update(&mut self, done: f64) {
+    pub(crate) fn update(&mut self, done: f64) {
         if self.shown_at.elapsed() >= PROGRESS_INTERVAL {
             self.shown_at = Instant::now();
             errln!("{}: {:.0}%", self.task, done * 100.0);

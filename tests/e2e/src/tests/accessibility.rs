@@ -5,12 +5,12 @@ use fantoccini::key::Key;
 use serde_json::{Value, json};
 
 /// The views of the workspace.
-pub const VIEWS: [&str; 9] =
+pub(crate) const VIEWS: [&str; 9] =
     ["Ledger", "Chain", "Follow", "Space-time", "History", "Charts", "Links", "Log", "Safety"];
 
 /// axe-core finds no serious violation in any sidebar panel, the diagram, the timeline, any
 /// workspace view or the palette. Checks both color schemes, at desktop and phone width.
-pub async fn axe_finds_no_serious_violation(page: &Page) {
+pub(crate) async fn axe_finds_no_serious_violation(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 10).await;
     // Crashed servers, isolated servers and pending payments have their own styles, which must be
@@ -61,7 +61,7 @@ pub async fn axe_finds_no_serious_violation(page: &Page) {
 
 /// With `prefers-reduced-motion`, the clock runs only until an action has its result. Nothing has a
 /// transition or an animation, but messages are still drawn at their current positions.
-pub async fn motion_can_be_reduced(page: &Page) {
+pub(crate) async fn motion_can_be_reduced(page: &Page) {
     let media = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
     page.devtools("Emulation.setEmulatedMedia", media).await;
     page.leader_in_real_time().await;
@@ -101,7 +101,7 @@ const SMALL_TEXT: &str = "
       .filter(([, size]) => size < 27)";
 
 /// In the projector view all text is large, and a presentation clicker's keys move through the run.
-pub async fn the_projector_is_legible_and_follows_a_clicker(page: &Page) {
+pub(crate) async fn the_projector_is_legible_and_follows_a_clicker(page: &Page) {
     page.leader_in_real_time().await;
     page.set_viewport(1920, 1080).await;
     page.button("Pause").click().await;

@@ -6,19 +6,19 @@ use e2e::{Locator, Page};
 use fantoccini::key::Key;
 use serde_json::{Value, json};
 
-pub async fn open_settings(page: &Page) {
+pub(crate) async fn open_settings(page: &Page) {
     page.open_from_menu("Settings servers").await;
 }
 
 /// Starts again from the Settings panel, and waits until the new bank is shown.
-pub async fn start_again(page: &Page) {
+pub(crate) async fn start_again(page: &Page) {
     open_settings(page).await;
     page.sidebar().button("Start again").click().await;
     wait_for_alice_balance(page, 100).await;
 }
 
 /// Waits for a leader, and has Alice pay Bob. Tests tell their banks apart by Alice's balance.
-pub async fn pay(page: &Page, amount: u64) {
+pub(crate) async fn pay(page: &Page, amount: u64) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", amount).await;
 }
@@ -27,7 +27,7 @@ fn status(page: &Page) -> Locator<'_> {
     page.find("status", "Saving")
 }
 
-pub async fn open_list(page: &Page) -> Locator<'_> {
+pub(crate) async fn open_list(page: &Page) -> Locator<'_> {
     let list = page.sidebar().list("Your banks");
     if !list.exists().await {
         status(page).any("button").click().await;
@@ -37,13 +37,13 @@ pub async fn open_list(page: &Page) -> Locator<'_> {
 }
 
 /// Waits for a status, and checks that scripts are told the same.
-pub async fn expect_status(page: &Page, text: &str) {
+pub(crate) async fn expect_status(page: &Page, text: &str) {
     status(page).shows(text).await;
     assert_eq!(page.state().await["live"], text == "Saved", "{text}");
 }
 
 /// Returns one field of each bank in `raftbank.banks()`, newest first.
-pub async fn listed(page: &Page, field: &str) -> Value {
+pub(crate) async fn listed(page: &Page, field: &str) -> Value {
     page.state().await;
     let script = "const field = arguments[0].split('.');
         return raftbank.banks().then((all) => all.map((bank) => field.reduce((at, key) => at[key], bank)))";
@@ -51,14 +51,14 @@ pub async fn listed(page: &Page, field: &str) -> Value {
 }
 
 /// Opens a bank from the list, and waits until it shows this balance for Alice.
-pub async fn open_bank(page: &Page, name: &str, balance: u64) {
+pub(crate) async fn open_bank(page: &Page, name: &str, balance: u64) {
     open_list(page).await.button(&format!("Open {name}")).click().await;
     wait_for_alice_balance(page, balance).await;
     expect_status(page, "Saved").await;
 }
 
 /// Reloads the page, and checks Alice's balance in the bank that opens.
-pub async fn reload_to(page: &Page, balance: u64) {
+pub(crate) async fn reload_to(page: &Page, balance: u64) {
     page.reload().await;
     page.set_real_time_speed().await;
     wait_for_alice_balance(page, balance).await;
@@ -66,7 +66,7 @@ pub async fn reload_to(page: &Page, balance: u64) {
 }
 
 /// The bank of each release pays, survives its leader's crash, and is left five times over.
-pub async fn released_banks_stay_in_the_list(page: &Page) {
+pub(crate) async fn released_banks_stay_in_the_list(page: &Page) {
     let mut expected = Vec::new();
     for (number, release) in (0..).zip(RELEASES) {
         install_bank(page, page.address(), release).await;
@@ -108,7 +108,7 @@ pub async fn released_banks_stay_in_the_list(page: &Page) {
     assert_eq!(opened, expected);
 }
 
-pub async fn a_double_click_or_a_setting_costs_no_bank(page: &Page) {
+pub(crate) async fn a_double_click_or_a_setting_costs_no_bank(page: &Page) {
     let sidebar = page.sidebar();
     pay(page, 30).await;
     open_settings(page).await;
@@ -148,7 +148,7 @@ pub async fn a_double_click_or_a_setting_costs_no_bank(page: &Page) {
     assert_eq!(listed(page, "balances.Alice").await, json!([69, 70]));
 }
 
-pub async fn leaving_compare_cancels_a_rule_switch(page: &Page) {
+pub(crate) async fn leaving_compare_cancels_a_rule_switch(page: &Page) {
     pay(page, 30).await;
     page.button("Compare").click().await;
     page.find("radio", "Your own run").click().await;
@@ -169,7 +169,7 @@ pub async fn leaving_compare_cancels_a_rule_switch(page: &Page) {
     reload_to(page, 70).await;
 }
 
-pub async fn a_branch_says_that_it_is_not_saved_and_can_be_kept(page: &Page) {
+pub(crate) async fn a_branch_says_that_it_is_not_saved_and_can_be_kept(page: &Page) {
     let pay_in_a_branch = async |amount: u64| {
         page.run("return raftbank.run(1000)", vec![]).await;
         page.button("Step back").click().await;
@@ -204,7 +204,7 @@ pub async fn a_branch_says_that_it_is_not_saved_and_can_be_kept(page: &Page) {
     assert_eq!(listed(page, "balances.Alice").await, json!([83, 65, 70]));
 }
 
-pub async fn a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file(page: &Page) {
+pub(crate) async fn a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file(page: &Page) {
     const NAME: &str = "<img src=x> “Rent”";
     pay(page, 30).await;
     start_again(page).await;
@@ -236,7 +236,7 @@ pub async fn a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file(page:
     assert_eq!(page.run(unknown, vec![]).await, "There is no such bank.");
 }
 
-pub async fn the_list_of_banks_is_accessible(page: &Page) {
+pub(crate) async fn the_list_of_banks_is_accessible(page: &Page) {
     pay(page, 30).await;
     start_again(page).await;
     let list = open_list(page).await;
@@ -249,7 +249,7 @@ pub async fn the_list_of_banks_is_accessible(page: &Page) {
 
 /// The browser can fire an event while a command runs. Here it is a key press, within a payment's
 /// write.
-pub async fn a_command_during_another_is_not_dropped(page: &Page) {
+pub(crate) async fn a_command_during_another_is_not_dropped(page: &Page) {
     page.leader_in_real_time().await;
     let script = "const { setItem } = Storage.prototype;
         Storage.prototype.setItem = function (key, value) {

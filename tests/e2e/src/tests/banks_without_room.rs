@@ -27,7 +27,7 @@ async fn start_again_in_memory(page: &Page, reason: &str) {
     pay(page, 5).await;
 }
 
-pub async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
+pub(crate) async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
     pay(page, 30).await;
     assert_eq!(page.run(FILL_STORAGE, vec![]).await, true);
     start_again_in_memory(page, "no room").await;
@@ -39,7 +39,7 @@ pub async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
     open_bank(page, "Bank 1", 70).await;
 }
 
-pub async fn starting_again_without_indexed_db_loses_nothing(page: &Page) {
+pub(crate) async fn starting_again_without_indexed_db_loses_nothing(page: &Page) {
     pay(page, 30).await;
     let full = "const { put } = IDBObjectStore.prototype;
         IDBObjectStore.prototype.put = function (...all) {
@@ -63,7 +63,7 @@ pub async fn starting_again_without_indexed_db_loses_nothing(page: &Page) {
     assert_eq!(listed(page, "name").await, json!(["Bank 1"]));
 }
 
-pub async fn a_bank_that_fills_the_storage_can_be_left(page: &Page) {
+pub(crate) async fn a_bank_that_fills_the_storage_can_be_left(page: &Page) {
     // Unused keys simulate the size of a long chain.
     let grow = "try {
           for (;;) localStorage.setItem(`raftbank/ballast/${localStorage.length}`, 'x'.repeat(50_000));
@@ -82,7 +82,7 @@ pub async fn a_bank_that_fills_the_storage_can_be_left(page: &Page) {
 
 /// The journal restores the open bank, although the browser was killed before it flushed
 /// localStorage. The other one was flushed when it was left.
-pub async fn both_banks_survive_a_killed_browser(page: &Page) {
+pub(crate) async fn both_banks_survive_a_killed_browser(page: &Page) {
     let profile = tempfile::tempdir().expect("there is a folder for temporary files");
     let killed = page.open_in(profile.path()).await;
     pay(&killed, 30).await;
@@ -99,7 +99,7 @@ pub async fn both_banks_survive_a_killed_browser(page: &Page) {
 }
 
 /// An open page holds no database against a later version, and goes on saving.
-pub async fn the_databases_can_be_upgraded_while_the_page_is_open(page: &Page) {
+pub(crate) async fn the_databases_can_be_upgraded_while_the_page_is_open(page: &Page) {
     pay(page, 30).await;
     start_again(page).await;
     let upgrade =
@@ -118,7 +118,7 @@ pub async fn the_databases_can_be_upgraded_while_the_page_is_open(page: &Page) {
     open_bank(page, "Bank 1", 70).await;
 }
 
-pub async fn a_draft_that_is_not_stored_says_so(page: &Page) {
+pub(crate) async fn a_draft_that_is_not_stored_says_so(page: &Page) {
     page.button("Learn").click().await;
     page.named("Write").click().await;
     let editor = page.region("Learn");

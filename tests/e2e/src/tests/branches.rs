@@ -6,7 +6,7 @@ use serde_json::json;
 
 /// Acting in the past starts a branch, which can be dropped and restored. The saved bank never
 /// changes.
-pub async fn the_past_can_be_branched(page: &Page) {
+pub(crate) async fn the_past_can_be_branched(page: &Page) {
     page.leader_in_real_time().await;
     page.run("return raftbank.run(2000).then(() => 0)", vec![]).await;
     page.pause().await;
@@ -40,7 +40,7 @@ pub async fn the_past_can_be_branched(page: &Page) {
 
 /// A branch in which the leader crashed is shown beside the original, with the differences
 /// highlighted. The user then continues with the original.
-pub async fn two_branches_are_compared(page: &Page) {
+pub(crate) async fn two_branches_are_compared(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.run("return raftbank.run(1000).then(() => 0)", vec![]).await;

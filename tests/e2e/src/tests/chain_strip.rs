@@ -5,7 +5,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 /// A block is pressed, changed, mined again, written, refused at the restart, and repaired.
-pub async fn a_block_is_tampered_with_in_place(page: &Page) {
+pub(crate) async fn a_block_is_tampered_with_in_place(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 10).await;
     page.pay("Bob", "Carol", 15).await;
@@ -48,7 +48,7 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
 }
 
 /// A leader in the minority mines a block, which the majority's block overwrites after the heal.
-pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
+pub(crate) async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 1).await;
     let actions = [format!("isolate {leader}"), format!("Alice: transfer Bob 10 via {leader}")];

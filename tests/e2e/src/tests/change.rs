@@ -44,7 +44,7 @@ async fn open(page: &Page, fragment: &str) {
     page.text_field("The script").appears().await;
 }
 
-pub async fn a_suggested_change_is_predicted_and_then_broken(page: &Page) {
+pub(crate) async fn a_suggested_change_is_predicted_and_then_broken(page: &Page) {
     let result = page.region("Result");
     page.button("Change Raft").click().await;
     page.button("Suggested changes").click().await;
@@ -79,7 +79,7 @@ pub async fn a_suggested_change_is_predicted_and_then_broken(page: &Page) {
     page.assert_accessible("#tool", "the guide").await;
 }
 
-pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
+pub(crate) async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     let result = page.region("Result");
     open(page, "change").await;
     replace(page, "this.votedFor = this.id;", "this.votedFr = \"<b>x</b>\";").await;
@@ -126,7 +126,7 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     result.shows("It violates Election Safety").await;
 }
 
-pub async fn a_search_for_a_change_can_be_cancelled_and_never_says_safe(page: &Page) {
+pub(crate) async fn a_search_for_a_change_can_be_cancelled_and_never_says_safe(page: &Page) {
     let result = page.region("Result");
     open(page, "change=keep-commit-index").await;
     page.run(COUNT_WORKERS, vec![]).await;
@@ -144,7 +144,7 @@ pub async fn a_search_for_a_change_can_be_cancelled_and_never_says_safe(page: &P
 }
 
 /// The report has the number of runs and steps, so one different random choice would show.
-pub async fn a_change_gets_the_same_report_as_natively(page: &Page) {
+pub(crate) async fn a_change_gets_the_same_report_as_natively(page: &Page) {
     open(page, "change").await;
     let scripts = ["commit-old-term", "count-vote-twice", "vote-only-for-longer"]
         .map(|name| script_of_link(name).unwrap());
@@ -155,7 +155,7 @@ pub async fn a_change_gets_the_same_report_as_natively(page: &Page) {
 }
 
 /// The deepest nesting and recursion that the limits allow must fit into the browser's stack.
-pub async fn a_script_that_exceeds_a_limit_is_refused(page: &Page) {
+pub(crate) async fn a_script_that_exceeds_a_limit_is_refused(page: &Page) {
     let deep = format!("{}this.on_election_timeout(){};", "-(".repeat(8), ")".repeat(8));
     for (statement, refusal) in [("loop {}", "20,000 operations"), (&deep, "levels deep")] {
         open(page, "change=1.W10").await;
@@ -165,7 +165,7 @@ pub async fn a_script_that_exceeds_a_limit_is_refused(page: &Page) {
     }
 }
 
-pub async fn a_lesson_leads_to_the_change_of_its_rule(page: &Page) {
+pub(crate) async fn a_lesson_leads_to_the_change_of_its_rule(page: &Page) {
     page.go(&format!("{}#lesson=old_blocks_do_not_count&step=7", page.address())).await;
     page.sidebar().button("Next").click().await;
     page.sidebar().named("Change this rule").click().await;

@@ -59,7 +59,7 @@ async fn is_visible(page: &Page, selector: &str) -> bool {
 
 /// By touch, on a phone: a step can open a workspace view without hiding the lesson's controls, and
 /// Next and Back move between the lesson's two runs.
-pub async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
+pub(crate) async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
     const NEXT: &str = ".sidebar .footer .button:last-child";
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
@@ -83,7 +83,7 @@ pub async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
 
 /// A challenge is solved with the mouse and shared as a link. Opening the link grades the solution
 /// again, without adding to the recipient's progress.
-pub async fn a_solution_link_is_graded_again(page: &Page) {
+pub(crate) async fn a_solution_link_is_graded_again(page: &Page) {
     open(page, "lesson=take_a_block_back").await;
     let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.button("Give me a hint").appears().await;
@@ -120,7 +120,7 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
     assert_eq!(progress, json!(""));
 }
 
-pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
+pub(crate) async fn altered_homework_is_not_shown_as_solved(page: &Page) {
     const EASIER: &str = "# A claim.\ntitle \"Two leaders\"\ncluster servers=3\n\
                           goal \"Get two leaders.\" reach a leader within 5s\nsolution\nrun 5s\n";
     let sidebar = page.sidebar();
@@ -155,7 +155,7 @@ pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
     }
 }
 
-pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
+pub(crate) async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
     const PRINTED: &str = "return document.querySelector('.printout')?.textContent ?? ''";
     let sidebar = page.sidebar();
     open(page, "lesson=terms&step=99").await;
@@ -184,7 +184,7 @@ pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
 }
 
 /// On the projector, a quiz shows its options, and a clicker reveals the answer. All text is large.
-pub async fn the_projector_shows_a_quiz(page: &Page) {
+pub(crate) async fn the_projector_shows_a_quiz(page: &Page) {
     const SMALL_TEXT: &str = "
         return [...document.querySelectorAll('.projector :is(h1, p, li, kbd, text)')]
           .filter((it) => it.checkVisibility() && it.textContent)
@@ -207,7 +207,7 @@ pub async fn the_projector_shows_a_quiz(page: &Page) {
 }
 
 /// A slide of the tour plays by itself, and stays on its result. The last one shows a forged block.
-pub async fn a_slide_of_the_tour_waits_on_its_result(page: &Page) {
+pub(crate) async fn a_slide_of_the_tour_waits_on_its_result(page: &Page) {
     page.go(&format!("{}#lesson=tour&step=7&view=lecture", page.address())).await;
     page.named("Server S2, follower").appears().await;
     page.sidebar().shows("Repair.").await;
@@ -220,7 +220,7 @@ pub async fn a_slide_of_the_tour_waits_on_its_result(page: &Page) {
     page.sidebar().shows("Committed payments survive").await;
 }
 
-pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
+pub(crate) async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
     page.button("Learn").click().await;
     let learn = page.region("Learn");
     learn.named("Write").click().await;
@@ -234,7 +234,7 @@ pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
 }
 
 /// A notice shrinks the diagram. That resize must not dismiss the notice.
-pub async fn a_notice_stays_on_a_phone(page: &Page) {
+pub(crate) async fn a_notice_stays_on_a_phone(page: &Page) {
     page.set_viewport(390, 844).await;
     page.go(&format!("{}#lesson=terms&step=99", page.address())).await;
     page.sidebar().named("Step 1 of").appears().await;

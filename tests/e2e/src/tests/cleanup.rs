@@ -5,7 +5,7 @@ use e2e::{Browser, Driver, Frames, Page, serve};
 use serde_json::json;
 use std::path::PathBuf;
 
-pub async fn a_stopped_driver_leaves_no_profile(page: &Page) {
+pub(crate) async fn a_stopped_driver_leaves_no_profile(page: &Page) {
     let driver = Driver::start(Browser::Chromium);
     let other = Page::open(&driver, page.address(), Frames::Full).await;
     let capabilities = other.client().capabilities().expect("the session is open");
@@ -17,7 +17,7 @@ pub async fn a_stopped_driver_leaves_no_profile(page: &Page) {
     assert!(!cache.exists(), "{} is left", cache.display());
 }
 
-pub async fn a_reused_browser_has_nothing_of_its_earlier_test(page: &Page) {
+pub(crate) async fn a_reused_browser_has_nothing_of_its_earlier_test(page: &Page) {
     const TRACES: &str = "return [
         localStorage.trace, sessionStorage.trace, window.trace, innerWidth < 500 || null,
     ].map((trace) => trace ?? null)";

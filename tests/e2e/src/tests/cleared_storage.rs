@@ -27,7 +27,7 @@ async fn visit_a_neighbour(page: &Page) {
     page.go(page.address()).await;
 }
 
-pub async fn a_neighbour_that_clears_the_storage_costs_no_bank(page: &Page) {
+pub(crate) async fn a_neighbour_that_clears_the_storage_costs_no_bank(page: &Page) {
     let sidebar = page.sidebar();
     pay(page, 30).await;
     start_again(page).await;
@@ -54,7 +54,7 @@ pub async fn a_neighbour_that_clears_the_storage_costs_no_bank(page: &Page) {
 }
 
 /// The journal stays as it is while the archive refuses its copy, although another bank is saved.
-pub async fn a_copy_that_cannot_be_listed_waits_for_the_next_visit(page: &Page) {
+pub(crate) async fn a_copy_that_cannot_be_listed_waits_for_the_next_visit(page: &Page) {
     const FULL: &str = "const { put } = IDBObjectStore.prototype;
         IDBObjectStore.prototype.put = function (...all) {
           if (this.name === 'keys') throw new DOMException('no room', 'QuotaExceededError');
@@ -76,7 +76,7 @@ pub async fn a_copy_that_cannot_be_listed_waits_for_the_next_visit(page: &Page) 
 
 /// The open tab removes the keys that a deletion has left. That must not empty the journal, which has
 /// the only stored copy if the archive does not take the bank.
-pub async fn the_journal_outlasts_a_deletion_while_the_page_is_open(page: &Page) {
+pub(crate) async fn the_journal_outlasts_a_deletion_while_the_page_is_open(page: &Page) {
     const DELETE: &str = "raftbankArchive.put = () => Promise.reject('denied');
         localStorage.removeItem('raftbank/cluster')";
     pay(page, 30).await;

@@ -4,7 +4,7 @@ use e2e::Page;
 
 /// A card shows each answer while another panel is open. Its statement lists incoming payments, also
 /// after a reload, and leads to each payment.
-pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
+pub(crate) async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     page.set_real_time_speed().await;
     page.wait_until("the first block is committed", async || page.commit_index().await > 0).await;
     page.client_card("Carol").button("Check balance").click().await;
@@ -49,7 +49,7 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
 
 /// A course's demonstration: a file's payments are mined, and a server that is cut off shows the old
 /// balances until the network heals.
-pub async fn a_file_plays_and_a_server_falls_behind(page: &Page) {
+pub(crate) async fn a_file_plays_and_a_server_falls_behind(page: &Page) {
     page.client_card("Bob, 100").appears().await;
     page.drop_file("0 1 30\n2 1 1.5").await;
     page.sidebar().shows("Line 2").await;

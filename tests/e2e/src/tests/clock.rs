@@ -8,7 +8,7 @@ use serde_json::json;
 
 /// Share and the past hold the clock only while they are shown. The visitor's own pause outlasts
 /// them, and a payment that waits for it says so.
-pub async fn no_pause_is_silent(page: &Page) {
+pub(crate) async fn no_pause_is_silent(page: &Page) {
     let open_and_close_share = async || {
         page.button("Share").click().await;
         page.text_field("Link").appears().await;
@@ -54,7 +54,7 @@ const WAKE: &str = "
     return new Promise(requestAnimationFrame).then(() => raftbank.state().now_ms - before)";
 
 /// An untouched bank announces almost nothing, stops drawing after a minute, and wakes where it was.
-pub async fn a_calm_bank_rests(page: &Page) {
+pub(crate) async fn a_calm_bank_rests(page: &Page) {
     page.add_init_script(HURRY).await;
     page.reload().await;
     page.state().await;

@@ -19,7 +19,7 @@ const ARE_ACCOUNTS_IN_VIEW: &str = "const bottom = element => element.getBoundin
     return [...pane.querySelectorAll('.account')].every(account => bottom(account) <= bottom(pane) + 1)";
 
 /// By pointer and at the default speed, with a reload in the middle.
-pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
+pub(crate) async fn the_double_spend_is_told_in_five_steps(page: &Page) {
     let (sidebar, bitcoin) = (page.sidebar(), page.region(BITCOIN));
     page.button("Compare").click().await;
     bitcoin.shows("Minority: S1, S2").await;
@@ -58,7 +58,7 @@ pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
 }
 
 /// A payment, a crash and a partition reach both sides, and none of them reaches the saved bank.
-pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Page) {
+pub(crate) async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 7).await;
     page.pause().await;
@@ -92,7 +92,7 @@ pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Pag
 }
 
 /// A shared link has the settings, and shows the same chains.
-pub async fn a_comparison_is_a_link(page: &Page) {
+pub(crate) async fn a_comparison_is_a_link(page: &Page) {
     play_double_spend(page, page.address()).await;
     let bitcoin = page.region(BITCOIN);
     page.run("document.querySelector('.compare-settings').open = true", vec![]).await;
@@ -115,7 +115,7 @@ pub async fn a_comparison_is_a_link(page: &Page) {
 }
 
 /// The steps of a lesson show Compare and the race, and ask their questions there.
-pub async fn a_lesson_shows_compare_and_the_race(page: &Page) {
+pub(crate) async fn a_lesson_shows_compare_and_the_race(page: &Page) {
     let lesson = format!("{}#lesson=confirmations_and_the_double_spend", page.address());
     page.go(&format!("{lesson}&step=3")).await;
     page.region(BITCOIN).shows("3 confirmations").await;
@@ -131,7 +131,7 @@ pub async fn a_lesson_shows_compare_and_the_race(page: &Page) {
     page.region("One attack").shows("now published").await;
 }
 
-pub async fn compare_and_the_race_work_without_a_network(page: &Page) {
+pub(crate) async fn compare_and_the_race_work_without_a_network(page: &Page) {
     let copy = copy_built_page();
     let server = serve(copy.path());
     let address = server.address().to_owned();
@@ -150,7 +150,7 @@ pub async fn compare_and_the_race_work_without_a_network(page: &Page) {
 }
 
 /// Cancel and Bank both terminate the worker.
-pub async fn counting_attacks_can_be_cancelled(page: &Page) {
+pub(crate) async fn counting_attacks_can_be_cancelled(page: &Page) {
     page.go(&format!("{}#race=45&confirmations=10", page.address())).await;
     page.button("Run 1,000 attacks").appears().await;
     page.run(COUNT_WORKERS, vec![]).await;
@@ -167,7 +167,7 @@ pub async fn counting_attacks_can_be_cancelled(page: &Page) {
     }
 }
 
-pub async fn wrong_addresses_of_compare_and_the_race_name_the_range(page: &Page) {
+pub(crate) async fn wrong_addresses_of_compare_and_the_race_name_the_range(page: &Page) {
     for (fragment, error) in [
         ("compare&interval=1ms", "from 10ms to 600s"),
         ("compare&example=none", "no prepared run 'none'"),
@@ -178,7 +178,7 @@ pub async fn wrong_addresses_of_compare_and_the_race_name_the_range(page: &Page)
     }
 }
 
-pub async fn compare_and_the_race_are_accessible(page: &Page) {
+pub(crate) async fn compare_and_the_race_are_accessible(page: &Page) {
     for (scheme, width, height) in [("light", 1280, 720), ("dark", 390, 844)] {
         page.set_color_scheme(scheme).await;
         page.set_viewport(width, height).await;

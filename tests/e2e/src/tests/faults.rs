@@ -7,7 +7,7 @@ use serde_json::Value;
 
 /// The inspector explains a selected server's state and offers actions for it. `raftbank.why` gives
 /// scripts an explanation too.
-pub async fn the_inspector_explains_a_server(page: &Page) {
+pub(crate) async fn the_inspector_explains_a_server(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.type_keys(&leader[1..]).await;
     let inspector = page.region("Inspector");
@@ -47,7 +47,7 @@ const STUCK: &str = "
     return raftbank.run(300).then(() => null)";
 
 /// A stuck payment is found, explained and unblocked: in four clicks, and then with three keys.
-pub async fn a_stuck_payment_is_explained_and_unblocked(page: &Page) {
+pub(crate) async fn a_stuck_payment_is_explained_and_unblocked(page: &Page) {
     page.set_real_time_speed().await;
     let inspector = page.region("Inspector");
     let is_healed = async || page.state().await["channel"]["groups"] == Value::Null;
@@ -93,7 +93,7 @@ async fn play_until_committed(page: &Page, payments: usize) {
 
 /// Generated load and random faults are switched on in Settings, by mouse and keyboard, and
 /// continue after a reload.
-pub async fn load_and_chaos_survive_a_reload(page: &Page) {
+pub(crate) async fn load_and_chaos_survive_a_reload(page: &Page) {
     page.leader_in_real_time().await;
     page.open_from_menu("Settings").await;
     page.named("Automatic payments").click().await;
@@ -127,7 +127,7 @@ pub async fn load_and_chaos_survive_a_reload(page: &Page) {
 
 /// Alice's signed receipt proves her payment, and an altered one does not. Then the leader
 /// equivocates: its own signatures prove it, and the cluster continues without it.
-pub async fn signatures_expose_a_byzantine_leader(page: &Page) {
+pub(crate) async fn signatures_expose_a_byzantine_leader(page: &Page) {
     page.set_real_time_speed().await;
     let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     let receipt = pay_for_receipt(page).await;
@@ -173,7 +173,7 @@ async fn pay_for_receipt(page: &Page) -> String {
 
 /// Two new banks have the same seed but different signing keys, so one does not accept the other's
 /// receipt.
-pub async fn each_new_bank_has_its_own_keys(page: &Page) {
+pub(crate) async fn each_new_bank_has_its_own_keys(page: &Page) {
     page.set_real_time_speed().await;
     let receipt = pay_for_receipt(page).await;
     page.reload().await;
@@ -191,7 +191,7 @@ pub async fn each_new_bank_has_its_own_keys(page: &Page) {
 }
 
 /// The timeline warns when the simulation lags. No machine signs 20,000 payments a second.
-pub async fn the_timeline_warns_when_the_simulation_lags(page: &Page) {
+pub(crate) async fn the_timeline_warns_when_the_simulation_lags(page: &Page) {
     page.find("combobox", "Speed").choose("100× speed").await;
     page.run("raftbank.act('load 200/s')", vec![]).await;
     page.region("Timeline").shows("this device’s limit").await;
@@ -200,7 +200,7 @@ pub async fn the_timeline_warns_when_the_simulation_lags(page: &Page) {
 }
 
 /// Two servers are isolated with the keyboard, and each can rejoin independently.
-pub async fn servers_are_cut_off_and_rejoin_one_by_one(page: &Page) {
+pub(crate) async fn servers_are_cut_off_and_rejoin_one_by_one(page: &Page) {
     page.pause().await;
     let inspector = page.region("Inspector");
     page.type_keys("4i").await;

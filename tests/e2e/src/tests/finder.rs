@@ -30,7 +30,7 @@ const SAMPLES: &str = r#"
       <a href="readme">Read <em>me</em></a>
     </main>"#;
 
-pub async fn finder_agrees_with_chromium(page: &Page) {
+pub(crate) async fn finder_agrees_with_chromium(page: &Page) {
     page.go("about:blank").await;
     page.run("document.body.innerHTML = arguments[0]", vec![SAMPLES.into()]).await;
 

@@ -4,7 +4,7 @@ use e2e::Page;
 use serde_json::{Value, json};
 
 /// Makes the README's attacks by hand, without changing the speed or skipping time.
-pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
+pub(crate) async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     assert_eq!(speed(page).await, "Auto");
     let first = page.leader().await;
     page.action("Pay Bob 10").click().await;
@@ -35,7 +35,7 @@ pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
 
 /// Follows *Next*, which must keep the focus, from the first payment to the ending. The
 /// controller's tests do that at the default speed.
-pub async fn next_alone_leads_to_the_ending(page: &Page) {
+pub(crate) async fn next_alone_leads_to_the_ending(page: &Page) {
     page.leader().await;
     page.find("combobox", "Speed").choose("1/5 speed").await;
     for (offer, sight) in [
@@ -73,7 +73,7 @@ async fn attacks_show(page: &Page, text: &str) {
 }
 
 /// A chosen speed survives a reload. A link brings its own, and leaves the chosen one alone.
-pub async fn a_speed_is_remembered_and_links_keep_theirs(page: &Page) {
+pub(crate) async fn a_speed_is_remembered_and_links_keep_theirs(page: &Page) {
     let share = async || {
         page.button("Share").click().await;
         let link = page.text_field("Link").value().await;

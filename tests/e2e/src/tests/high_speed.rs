@@ -41,7 +41,7 @@ async fn recover(page: &Page) -> u64 {
 }
 
 /// Whenever a script can look, which includes every frame, each committed block is in the storage.
-pub async fn buffered_writes_are_stored_before_they_are_shown(page: &Page) {
+pub(crate) async fn buffered_writes_are_stored_before_they_are_shown(page: &Page) {
     const WATCH: &str = "
         const [store, seen] = [Storage.prototype.setItem, { batches: 0, looks: 0, unsaved: [] }];
         Storage.prototype.setItem = function (key, value) {
@@ -64,7 +64,7 @@ pub async fn buffered_writes_are_stored_before_they_are_shown(page: &Page) {
 }
 
 /// A batch that stops halfway leaves what a browser that is killed at that moment would.
-pub async fn half_a_batch_of_writes_is_rolled_back(page: &Page) {
+pub(crate) async fn half_a_batch_of_writes_is_rolled_back(page: &Page) {
     const FAIL: &str = "
         const store = Storage.prototype.setItem;
         Storage.prototype.setItem = function (key, value) {
@@ -87,7 +87,7 @@ pub async fn half_a_batch_of_writes_is_rolled_back(page: &Page) {
 }
 
 /// A frame at top speed is longer than the journal's delay, so its writes must not wait for a timer.
-pub async fn a_long_frame_goes_to_the_journal_before_it_is_drawn(page: &Page) {
+pub(crate) async fn a_long_frame_goes_to_the_journal_before_it_is_drawn(page: &Page) {
     // The first write stalls, which makes the frame long on every machine.
     const WATCH: &str = "
         const [store, write, calls] = [Storage.prototype.setItem, raftbankJournal.write, []];
@@ -107,7 +107,7 @@ pub async fn a_long_frame_goes_to_the_journal_before_it_is_drawn(page: &Page) {
     assert_eq!(page.run(WATCH, vec![]).await, json!(["journal", "next task"]));
 }
 
-pub async fn a_full_storage_stops_servers_at_top_speed(page: &Page) {
+pub(crate) async fn a_full_storage_stops_servers_at_top_speed(page: &Page) {
     start_load(page).await;
     page.run(FILL_STORAGE, vec![]).await;
     page.run("localStorage.setItem('filler', localStorage.getItem('filler').slice(30000))", vec![])
@@ -119,7 +119,7 @@ pub async fn a_full_storage_stops_servers_at_top_speed(page: &Page) {
     recover(page).await;
 }
 
-pub async fn patched_drawings_equal_new_ones(page: &Page) {
+pub(crate) async fn patched_drawings_equal_new_ones(page: &Page) {
     const PLAY: &str = "return (async () => {
           for (let round = 0; round < 25; round++) await raftbank.run(130);
         })()";
@@ -161,7 +161,7 @@ pub async fn patched_drawings_equal_new_ones(page: &Page) {
 }
 
 /// A control that is replaced between the press and the release of a button loses the click.
-pub async fn the_controls_stay_in_place_when_the_page_falls_behind(page: &Page) {
+pub(crate) async fn the_controls_stay_in_place_when_the_page_falls_behind(page: &Page) {
     const REMEMBER: &str =
         "window.controls = [...document.querySelectorAll('.time .play, .time select')]";
     page.leader_in_real_time().await;

@@ -5,17 +5,17 @@ use e2e::{Page, serve};
 use raftbank_host::Server;
 
 /// Script that pastes a text and its HTML.
-pub const PASTE: &str = "
+pub(crate) const PASTE: &str = "
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', arguments[0]);
     clipboardData.setData('text/html', arguments[1]);
     document.activeElement.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData }));";
 
-pub const RIGHT: &str = "S1, from term 1";
-pub const WRONG: &str = "S3, from term 2";
+pub(crate) const RIGHT: &str = "S1, from term 1";
+pub(crate) const WRONG: &str = "S3, from term 2";
 
 /// Three students hand in their work, and the teacher gets a CSV file. Only the page is used.
-pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
+pub(crate) async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     // Each student has a server, and so a storage of their own.
     let site = copy_built_page();
     let servers = [(); 3].map(|()| serve(site.path()));
@@ -77,7 +77,7 @@ pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
 }
 
 /// Long senders, reasons and notes do not make a row higher until it is opened.
-pub async fn twelve_students_fit_a_laptops_window(page: &Page) {
+pub(crate) async fn twelve_students_fit_a_laptops_window(page: &Page) {
     page.set_viewport(1280, 720).await;
     page.open_from_learn("Grade homework").await;
     page.text_field("Links to grade").click().await;
@@ -98,7 +98,7 @@ pub async fn twelve_students_fit_a_laptops_window(page: &Page) {
 }
 
 /// Rows wait for the lessons' texts, and a failed download can be repeated. A cut link says so.
-pub async fn grading_reports_a_cut_link_and_missing_lessons(page: &Page) {
+pub(crate) async fn grading_reports_a_cut_link_and_missing_lessons(page: &Page) {
     let sidebar = page.sidebar();
     page.go(&format!("{}#homework=2.q1YqSy0qzszPU7Iy1FH", page.address())).await;
     sidebar.shows("This link cannot be read.").await;
@@ -123,7 +123,7 @@ pub async fn grading_reports_a_cut_link_and_missing_lessons(page: &Page) {
 /// A link of release 0.4.0, with Alice's answers to one lesson.
 const ONE_LESSON: &str = "https://example.org/#lesson=who_may_lead&work=2.q1YqSy0qzszPU7Iy1FHKS8xNVbJScszJTE5V0lEqLE0tLgHKFQPFjFItzFItEs2Bwol5xeVATUpW0QY6RrG1AA";
 
-pub async fn answer_terms(page: &Page, address: &str, answer: &str) {
+pub(crate) async fn answer_terms(page: &Page, address: &str, answer: &str) {
     page.go(&format!("{address}#lesson=terms&step=3")).await;
     page.sidebar().button(answer).click().await;
     page.sidebar().shows(if answer == RIGHT { "Right." } else { "Not quite." }).await;
@@ -149,7 +149,7 @@ async fn wake_the_bank(page: &Page, address: &str) {
 }
 
 /// Hands in everything that the student has finished, and returns the link.
-pub async fn hand_in(page: &Page, name: &str) -> String {
+pub(crate) async fn hand_in(page: &Page, name: &str) -> String {
     page.named("Hand in your answers").click().await;
     // The name is entered at once, so that no link has only a part of it.
     page.text_field("Your name").click().await;

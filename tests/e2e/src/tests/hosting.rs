@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 /// A new version is offered but not forced. The cached version then opens offline, with the saved
 /// bank.
-pub async fn the_page_opens_without_a_network(page: &Page) {
+pub(crate) async fn the_page_opens_without_a_network(page: &Page) {
     let copy = copy_built_page();
     let folder = copy.path().to_owned();
     let server = serve(&folder);
@@ -42,7 +42,7 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     page.console_errors().await;
 }
 
-pub async fn an_unreadable_cache_does_not_keep_the_page_from_opening(page: &Page) {
+pub(crate) async fn an_unreadable_cache_does_not_keep_the_page_from_opening(page: &Page) {
     let copy = copy_built_page();
     let worker = copy.path().join("worker.js");
     let source = fs::read_to_string(&worker).expect("the page has a service worker");
@@ -60,7 +60,7 @@ pub async fn an_unreadable_cache_does_not_keep_the_page_from_opening(page: &Page
 
 /// Waits until this many versions of the page are fully cached and the service worker controls the
 /// page.
-pub async fn wait_until_cached(page: &Page, versions: usize) {
+pub(crate) async fn wait_until_cached(page: &Page, versions: usize) {
     let count = "return (async () => {
                    let whole = 0;
                    for (const name of await caches.keys()) {
@@ -81,13 +81,13 @@ async fn version(page: &Page) -> serde_json::Value {
 }
 
 /// Copies the built page to a temporary folder that a test may modify.
-pub fn copy_built_page() -> tempfile::TempDir {
+pub(crate) fn copy_built_page() -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("the temporary folder is writable");
     copy(&crate::built_page(), folder.path());
     folder
 }
 
-pub fn copy(from: &Path, to: &Path) {
+pub(crate) fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("the temporary folder is writable");
     for entry in fs::read_dir(from).expect("the built page is there") {
         let path = entry.expect("the built page can be listed").path();
@@ -110,7 +110,7 @@ fn set_version(folder: &Path, version: &str) {
 
 /// The service worker must not mistake two things for a new version: a maintenance notice, and a
 /// partial deployment in which the host answers with `index.html` for missing files.
-pub async fn a_half_published_version_is_not_shown(page: &Page) {
+pub(crate) async fn a_half_published_version_is_not_shown(page: &Page) {
     let copy = copy_built_page();
     let folder = copy.path().to_owned();
     let index = folder.join("index.html");
@@ -148,7 +148,7 @@ pub async fn a_half_published_version_is_not_shown(page: &Page) {
 
 /// A version is offered, and the host then goes back to the one before. No way of loading the page
 /// shows the withdrawn version, although it is cached.
-pub async fn a_withdrawn_version_is_not_shown(page: &Page) {
+pub(crate) async fn a_withdrawn_version_is_not_shown(page: &Page) {
     let copy = copy_built_page();
     let index = copy.path().join("index.html");
     let original = fs::read_to_string(&index).expect("the page has an index");
@@ -196,7 +196,7 @@ pub async fn a_withdrawn_version_is_not_shown(page: &Page) {
 }
 
 /// Closes the tab, and continues in a new, empty one.
-pub async fn reopen_tab(page: &Page) {
+pub(crate) async fn reopen_tab(page: &Page) {
     let client = page.client();
     let new_tab = client.new_window(true).await.expect("another tab opens").handle;
     client.close_window().await.expect("a tab can be closed");
@@ -205,7 +205,7 @@ pub async fn reopen_tab(page: &Page) {
 
 /// A browser that blocks site data refuses locks too. That is neither a failure to start, nor a
 /// sign that another tab has the bank.
-pub async fn a_slow_start_with_site_data_blocked_is_no_failure(page: &Page) {
+pub(crate) async fn a_slow_start_with_site_data_blocked_is_no_failure(page: &Page) {
     let profile = tempfile::tempdir().expect("the temporary folder is writable");
     let settings = profile.path().join("Default");
     let blocked = json!({ "profile": { "default_content_setting_values": { "cookies": 2 } } });
@@ -259,7 +259,7 @@ fn engine_path(folder: &Path) -> PathBuf {
 
 /// The Content-Security-Policy blocks injected scripts, styles and event handlers. All other tests
 /// check that the page itself complies, because a violation is a console error.
-pub async fn an_injected_script_does_not_run(page: &Page) {
+pub(crate) async fn an_injected_script_does_not_run(page: &Page) {
     page.leader_in_real_time().await;
     let inject = "
         const script = document.createElement('script');
@@ -286,7 +286,7 @@ pub async fn an_injected_script_does_not_run(page: &Page) {
 
 /// A first visit loads every file except those that `xtask/weigh.mjs` leaves out.
 /// The link preview's image is published with its stated size.
-pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
+pub(crate) async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
     let folder = crate::built_page();
     let server = serve(&folder);
     page.go(server.address()).await;
@@ -318,7 +318,7 @@ pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
 }
 
 /// The page refuses a valid WebAssembly module whose digest is not the one that it was built with.
-pub async fn an_altered_engine_does_not_start(page: &Page) {
+pub(crate) async fn an_altered_engine_does_not_start(page: &Page) {
     let copy = copy_built_page();
     let engine = engine_path(copy.path());
     let mut module = fs::read(&engine).expect("the page has an engine");

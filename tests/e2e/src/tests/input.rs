@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// A client's card opens the payment form. Invalid amounts are reported in the form, and the space
 /// bar does not repeat a payment after a click.
-pub async fn a_payment_is_made_from_the_diagram(page: &Page) {
+pub(crate) async fn a_payment_is_made_from_the_diagram(page: &Page) {
     page.leader_in_real_time().await;
     let form = page.open_card("Alice").await;
     let invalid_amounts = [
@@ -46,7 +46,7 @@ pub async fn a_payment_is_made_from_the_diagram(page: &Page) {
 
 /// The main actions work through keyboard shortcuts alone. Shortcuts are inactive in a text field,
 /// and can be switched off.
-pub async fn the_page_works_by_keyboard(page: &Page) {
+pub(crate) async fn the_page_works_by_keyboard(page: &Page) {
     let leader = page.leader_in_real_time().await;
     let key = |key: Key| char::from(key).to_string();
     let [enter, escape] = [Key::Enter, Key::Escape].map(key);
@@ -109,7 +109,7 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
 }
 
 /// The skip link moves the focus to the diagram without changing the address.
-pub async fn the_top_bar_can_be_skipped(page: &Page) {
+pub(crate) async fn the_top_bar_can_be_skipped(page: &Page) {
     page.set_real_time_speed().await;
     page.named("Skip to the cluster").press(&Key::Enter).await;
     let focus = "return [location.hash, document.activeElement.closest('section')?.ariaLabel]";
@@ -117,7 +117,7 @@ pub async fn the_top_bar_can_be_skipped(page: &Page) {
 }
 
 /// Keys that arrive faster than the page renders are neither lost nor treated as shortcuts.
-pub async fn fast_typing_loses_no_key(page: &Page) {
+pub(crate) async fn fast_typing_loses_no_key(page: &Page) {
     page.leader_in_real_time().await;
     // The page cannot render while a script runs.
     let burst = "
@@ -145,7 +145,7 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
 
 /// By touch, on a phone: a server is dragged out of its network group and back, a client pays, and
 /// the timeline is scrubbed.
-pub async fn the_page_works_by_touch(page: &Page) {
+pub(crate) async fn the_page_works_by_touch(page: &Page) {
     page.set_real_time_speed().await;
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
@@ -183,7 +183,7 @@ pub async fn the_page_works_by_touch(page: &Page) {
 
 /// `window.raftbank` applies actions, advances time, exports and reloads a run with the same state,
 /// and reports invalid input.
-pub async fn the_script_api_drives_the_page(page: &Page) {
+pub(crate) async fn the_script_api_drives_the_page(page: &Page) {
     page.set_real_time_speed().await;
     page.button("Pause").click().await;
     let script = "const bank = window.raftbank;
@@ -222,7 +222,7 @@ pub async fn the_script_api_drives_the_page(page: &Page) {
 }
 
 /// Each function that needs an argument refuses a missing or wrong one, and says what to pass.
-pub async fn the_script_api_answers_a_wrong_argument_with_a_sentence(page: &Page) {
+pub(crate) async fn the_script_api_answers_a_wrong_argument_with_a_sentence(page: &Page) {
     const CALL: &str = "const call = raftbank[arguments[0]];
         const cycle = {};
         cycle.self = cycle;

@@ -21,7 +21,7 @@ async fn fragment(page: &Page) -> String {
     page.run("return location.hash", vec![]).await.as_str().unwrap().to_owned()
 }
 
-pub async fn wait_for_fragment(page: &Page, expected: &str) {
+pub(crate) async fn wait_for_fragment(page: &Page, expected: &str) {
     let description = format!("the address ends in {expected}");
     page.wait_until(&description, async || fragment(page).await == expected).await;
 }
@@ -42,7 +42,7 @@ async fn printed(page: &Page) -> String {
 
 /// With the mouse: an answer is checked, the exercise is printed, and a possible future is shown.
 /// Playing that future in the simulator elects the predicted leader.
-pub async fn an_exercise_is_answered_and_played(page: &Page) {
+pub(crate) async fn an_exercise_is_answered_and_played(page: &Page) {
     let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.button("Learn").click().await;
     page.region("Learn").named("Log lab").click().await;
@@ -92,7 +92,7 @@ pub async fn an_exercise_is_answered_and_played(page: &Page) {
 
 /// With the keyboard: logs are typed, an invalid term is marked in its cell, and a reload keeps the
 /// exercise.
-pub async fn logs_are_typed(page: &Page) {
+pub(crate) async fn logs_are_typed(page: &Page) {
     let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.go(&format!("{}#lab=1-1-0&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
@@ -112,7 +112,7 @@ pub async fn logs_are_typed(page: &Page) {
 
 /// By touch, on a phone: logs are pasted, and a follower's repair is stepped through message by
 /// message.
-pub async fn a_repair_is_followed_on_a_phone(page: &Page) {
+pub(crate) async fn a_repair_is_followed_on_a_phone(page: &Page) {
     let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
@@ -140,7 +140,7 @@ pub async fn a_repair_is_followed_on_a_phone(page: &Page) {
 
 /// With the mouse: a part of a cluster is pasted as an exam prints it, and the questions that take
 /// further facts are answered. A reload keeps the names, the first index and the size.
-pub async fn an_exam_question_is_pasted(page: &Page) {
+pub(crate) async fn an_exam_question_is_pasted(page: &Page) {
     let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.go(&format!("{}#lab&ask=commit", page.address())).await;
     logs.button("Paste").click().await;
@@ -182,7 +182,7 @@ pub async fn an_exam_question_is_pasted(page: &Page) {
 }
 
 /// Back and Forward move between the bank, Learn, a lesson and the lab. The lesson keeps its step.
-pub async fn back_and_forward_stay_on_the_site(page: &Page) {
+pub(crate) async fn back_and_forward_stay_on_the_site(page: &Page) {
     let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
     learn.named("Take the tour").click().await;
@@ -215,7 +215,7 @@ pub async fn back_and_forward_stay_on_the_site(page: &Page) {
 
 /// Browsers limit how often a page may change its address. The last edit still reaches it, survives
 /// Back, Forward and a reload, and changes no other entry of the history.
-pub async fn the_address_follows_a_burst_of_edits(page: &Page) {
+pub(crate) async fn the_address_follows_a_burst_of_edits(page: &Page) {
     let cell = page.region("Logs").text_field("S4, index 1");
     let address = |term| format!("#lab=1.2.4-1.2-1.2-{term}-1.3&ask=election");
     let edit = async |last_term: u8, afterwards: &str| {

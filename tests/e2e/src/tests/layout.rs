@@ -6,7 +6,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 /// Script that lists the visible controls, other than servers, clients and blocks.
-pub const CONTROLS: &str = "
+pub(crate) const CONTROLS: &str = "
     return [...document.querySelectorAll('button, a, select, input, [tabindex=\"0\"]')]
       .filter((it) => it.checkVisibility() && !it.closest('#picture') && !it.matches('.skip'))
       .filter((it) => !/^Block \\d/.test(it.ariaLabel ?? it.textContent.trim()))
@@ -30,7 +30,7 @@ const RECORD_PLACEHOLDER: &str = "
       () => window.still ??= document.getElementById('boot').innerText);";
 
 /// The first screen has the diagram, the sidebar, the timeline and about twenty controls.
-pub async fn the_page_opens(page: &Page) {
+pub(crate) async fn the_page_opens(page: &Page) {
     page.leader_in_real_time().await;
     for region in ["Cluster", "Sidebar", "Timeline"] {
         page.named(region).appears().await;
@@ -40,7 +40,7 @@ pub async fn the_page_opens(page: &Page) {
     page.assert_no_violations().await;
 }
 
-pub async fn the_first_screen_is_in_view_at_each_size_and_during_a_reload(page: &Page) {
+pub(crate) async fn the_first_screen_is_in_view_at_each_size_and_during_a_reload(page: &Page) {
     page.leader_in_real_time().await;
     for (width, height) in [(1280, 720), (390, 844), (1440, 900), (360, 640), (1920, 1080)] {
         page.set_viewport(width, height).await;
@@ -92,7 +92,7 @@ const COVERED: &str = "
 
 /// The page never scrolls, in any workspace view, on a phone, a tablet or a laptop at 200% zoom.
 /// The main actions stay visible, and on a phone they are large enough to tap.
-pub async fn the_page_fits_its_window(page: &Page) {
+pub(crate) async fn the_page_fits_its_window(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 10).await;
     // 640 is a 1,280-pixel screen at 200% zoom, and 844 is a phone in landscape.
@@ -128,7 +128,7 @@ pub async fn the_page_fits_its_window(page: &Page) {
 }
 
 /// The menu offers the workspace, and opens in the side tools too.
-pub async fn a_tablet_reaches_the_workspace(page: &Page) {
+pub(crate) async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.set_viewport(768, 1024).await;
     page.button("More").click().await;
     page.sidebar().named("Workspace").click().await;
@@ -143,7 +143,7 @@ pub async fn a_tablet_reaches_the_workspace(page: &Page) {
 
 /// With nine servers, eight clients and several candidates, no label in the diagram overlaps
 /// another or overflows, using the browser's real fonts.
-pub async fn labels_do_not_overlap_in_a_large_cluster(page: &Page) {
+pub(crate) async fn labels_do_not_overlap_in_a_large_cluster(page: &Page) {
     page.set_real_time_speed().await;
     page.button("Pause").click().await;
     page.run(LARGE_CLUSTER, vec![]).await;
@@ -199,7 +199,7 @@ const OVERLAPS: &str = "
     ]);";
 
 /// The chosen theme is applied after a reload, before the engine starts.
-pub async fn the_theme_survives_a_reload(page: &Page) {
+pub(crate) async fn the_theme_survives_a_reload(page: &Page) {
     let background =
         async || page.run("return getComputedStyle(document.body).backgroundColor", vec![]).await;
     page.set_color_scheme("light").await;
@@ -225,7 +225,7 @@ pub async fn the_theme_survives_a_reload(page: &Page) {
 
 /// Colors are the same in a browser without CSS `light-dark()`. The test simulates one by renaming
 /// the function in the style sheets.
-pub async fn themes_work_without_css_light_dark(page: &Page) {
+pub(crate) async fn themes_work_without_css_light_dark(page: &Page) {
     page.pause().await;
     let colours = "return ['light', 'dark'].map((theme) => {
         document.documentElement.dataset.theme = theme;

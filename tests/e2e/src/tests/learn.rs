@@ -9,7 +9,7 @@ const FETCHED: &str =
 
 /// A lesson opens from its short link. Lesson texts are fetched on demand, and a failed fetch is
 /// reported and can be retried.
-pub async fn the_page_opens_a_lesson(page: &Page) {
+pub(crate) async fn the_page_opens_a_lesson(page: &Page) {
     let sidebar = page.sidebar();
     sidebar.appears().await;
     assert_eq!(page.run(FETCHED, vec![]).await, false, "nobody wants a lesson yet");
@@ -35,7 +35,7 @@ pub async fn the_page_opens_a_lesson(page: &Page) {
 
 /// With the mouse: a lesson is found, answered, left and resumed. Its shared link also works in the
 /// embedded view.
-pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
+pub(crate) async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
     let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
     learn.shows("Start here: Raft, the bank and its blockchain").await;
@@ -73,7 +73,7 @@ pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
 }
 
 /// On the projector, a presentation clicker's keys move through a lesson's short captions.
-pub async fn a_clicker_steps_through_a_lesson(page: &Page) {
+pub(crate) async fn a_clicker_steps_through_a_lesson(page: &Page) {
     let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
     learn.find("searchbox", "Find a lesson").fill("split brain").await;
@@ -96,7 +96,7 @@ pub async fn a_clicker_steps_through_a_lesson(page: &Page) {
 }
 
 /// By touch, on a phone: the tour is taken from start to end.
-pub async fn the_tour_fits_a_phone(page: &Page) {
+pub(crate) async fn the_tour_fits_a_phone(page: &Page) {
     // Next, or Skip while a step waits for its move.
     const ADVANCE: &str = ".sidebar .footer .button:last-child";
     page.set_viewport(390, 844).await;
@@ -120,7 +120,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
 }
 
 /// A challenge hides forbidden actions, gives feedback on an attempt, and explains the solution.
-pub async fn a_challenge_is_won(page: &Page) {
+pub(crate) async fn a_challenge_is_won(page: &Page) {
     let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.set_real_time_speed().await;
     page.button("Learn").click().await;
@@ -157,7 +157,7 @@ pub async fn a_challenge_is_won(page: &Page) {
 }
 
 /// An undo entry left over from one lesson must not replace the user's bank with another lesson.
-pub async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
+pub(crate) async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 7).await;
     let sidebar = page.sidebar();
@@ -175,7 +175,7 @@ pub async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
 
 /// A lesson whose text arrives after the user pressed Back does not open, whether a button or a
 /// link requested it.
-pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
+pub(crate) async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
     let seed = page.state().await["seed"].clone();
     let delay = "const fetchLesson = raftbankLesson;
         window.waiting = [];
@@ -214,7 +214,7 @@ pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
 }
 
 /// A lesson's last page replays its run in Compare. *Lesson* and Back both return to that page.
-pub async fn a_lesson_is_replayed_without_consensus(page: &Page) {
+pub(crate) async fn a_lesson_is_replayed_without_consensus(page: &Page) {
     let replay = page.button("Replay without consensus");
     page.go(&format!("{}#lesson=why_a_bank_needs_consensus&step=4", page.address())).await;
     page.sidebar().button("Next").click().await;
@@ -230,7 +230,7 @@ pub async fn a_lesson_is_replayed_without_consensus(page: &Page) {
 }
 
 /// The answer that came first is kept, although it was corrected after a reload.
-pub async fn first_answers_are_handed_in_as_a_link(page: &Page) {
+pub(crate) async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     let sidebar = page.sidebar();
     page.go(&format!("{}#lesson=terms&step=3", page.address())).await;
     sidebar.button("S3, from term 2").click().await;
@@ -272,7 +272,7 @@ pub async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     sidebar.shows("First answers in this link: 1 of 1 right.").await;
 }
 
-pub async fn an_embedded_lesson_can_be_taken(page: &Page) {
+pub(crate) async fn an_embedded_lesson_can_be_taken(page: &Page) {
     page.go(&format!("{}#lesson=terms", page.address())).await;
     page.sidebar().button("Next").appears().await;
     page.button("Share").click().await;

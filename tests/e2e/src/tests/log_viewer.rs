@@ -8,7 +8,7 @@ use std::{env, fs};
 
 /// The example log shows its first violation, its lines and its timeline, and survives a reload. A
 /// typed log with a custom keyword then shows two violations.
-pub async fn violations_in_a_log_are_shown(page: &Page) {
+pub(crate) async fn violations_in_a_log_are_shown(page: &Page) {
     page.open_from_learn("Log viewer").await;
     page.named("Try the example").click().await;
     let sidebar = page.sidebar();
@@ -59,7 +59,7 @@ pub async fn violations_in_a_log_are_shown(page: &Page) {
 
 /// Two files, one of them gzipped, are dropped together and survive a reload. A single file stored
 /// by an earlier release is restored too.
-pub async fn several_logs_are_diagnosed_and_stored(page: &Page) {
+pub(crate) async fn several_logs_are_diagnosed_and_stored(page: &Page) {
     open_log_viewer(page).await;
     let (leader, peer) = ("a1b2c3d4e5f60718", "b7e1f00d12345678");
     let line =
@@ -106,7 +106,7 @@ pub async fn several_logs_are_diagnosed_and_stored(page: &Page) {
 
 /// A log with no recognized line gets no verdict. An invalid pattern is rejected in the form, and a
 /// valid one makes the lines readable.
-pub async fn a_pattern_parses_unrecognized_lines(page: &Page) {
+pub(crate) async fn a_pattern_parses_unrecognized_lines(page: &Page) {
     open_log_viewer(page).await;
     let log = "<b>crown</b> goes to 1 in round 7\n<b>crown</b> goes to 2 in round 7\n";
     drop_files(page, &[("court.log", log)]).await;
@@ -130,7 +130,7 @@ pub async fn a_pattern_parses_unrecognized_lines(page: &Page) {
 
 /// The files of `raftbank check --open` are fetched once and never cached. The log worker is cached
 /// on first use, so the log opens again offline.
-pub async fn logs_are_taken_from_the_command_line(page: &Page) {
+pub(crate) async fn logs_are_taken_from_the_command_line(page: &Page) {
     let copy = copy_built_page();
     let folder = copy.path().join("logs/c0de");
     fs::create_dir_all(&folder).expect("the temporary folder is writable");
@@ -190,7 +190,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
 
 /// The log viewer draws a failure found by `raftbank test`: a recorded stale read from an isolated
 /// leader, and then a live run of the starter implementation.
-pub async fn a_tests_failure_is_drawn(page: &Page) {
+pub(crate) async fn a_tests_failure_is_drawn(page: &Page) {
     open_log_viewer(page).await;
     drop_files(page, &[("failure.log", include_str!("../../../data/tester/stale_read.log"))]).await;
     let sidebar = page.sidebar();
@@ -253,7 +253,7 @@ async fn count_cached(page: &Page, part: &str) -> u64 {
 }
 
 /// Waits until this many versions of the page have both files of the tools in their cache.
-pub async fn wait_until_tools_are_cached(page: &Page, versions: u64) {
+pub(crate) async fn wait_until_tools_are_cached(page: &Page, versions: u64) {
     let is_cached = async || count_cached(page, "raftbank-tools").await == 2 * versions;
     page.wait_until("the tools are cached", is_cached).await;
 }

@@ -4,7 +4,7 @@ use e2e::Page;
 
 /// Faults lose nothing while all rules are on. With one off, the known failure loses money, and the
 /// visitor's own bank is unchanged afterwards.
-pub async fn money_is_lost_only_with_a_rule_off(page: &Page) {
+pub(crate) async fn money_is_lost_only_with_a_rule_off(page: &Page) {
     let sidebar = page.sidebar();
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 7).await;

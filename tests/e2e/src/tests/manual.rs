@@ -52,7 +52,7 @@ async fn follow_link(page: &Page, name: &str) {
     client.switch_to_window(opened).await.expect("the tab is open");
 }
 
-pub async fn about_leads_to_the_licence_notices(page: &Page) {
+pub(crate) async fn about_leads_to_the_licence_notices(page: &Page) {
     open_help(page).await;
     page.sidebar().find("radio", "About").click().await;
     follow_link(page, "licence notices").await;
@@ -61,7 +61,7 @@ pub async fn about_leads_to_the_licence_notices(page: &Page) {
     }
 }
 
-pub async fn the_manual_opens_a_lesson_in_the_page_beside_it(page: &Page) {
+pub(crate) async fn the_manual_opens_a_lesson_in_the_page_beside_it(page: &Page) {
     page.go(&format!("{}manual/docs/teacher.html", page.address())).await;
     page.main().find("link", "Challenge: Stop the bank").click().await;
     page.sidebar().shows("Six links connect four servers.").await;
@@ -69,7 +69,7 @@ pub async fn the_manual_opens_a_lesson_in_the_page_beside_it(page: &Page) {
     assert_eq!(page.run("return location.href", vec![]).await, expected);
 }
 
-pub async fn help_leads_to_the_manual(page: &Page) {
+pub(crate) async fn help_leads_to_the_manual(page: &Page) {
     open_help(page).await;
     follow_link(page, "The manual").await;
     page.main().shows("A bank that you can break").await;
@@ -79,7 +79,7 @@ pub async fn help_leads_to_the_manual(page: &Page) {
     assert!(found["pages"].as_u64() > Some(20), "{found}");
 }
 
-pub async fn help_has_no_link_without_a_manual(page: &Page) {
+pub(crate) async fn help_has_no_link_without_a_manual(page: &Page) {
     let copy = copy_built_page();
     let index = copy.path().join("index.html");
     let html = fs::read_to_string(&index).expect("the page has an index");
@@ -91,7 +91,7 @@ pub async fn help_has_no_link_without_a_manual(page: &Page) {
 }
 
 /// The example's last line is an expression, with its value in a comment.
-pub async fn the_manuals_script_gives_its_value(page: &Page) {
+pub(crate) async fn the_manuals_script_gives_its_value(page: &Page) {
     let (_, rest) = include_str!("../../../../docs/library.md").split_once("```js\n").unwrap();
     let (example, _) = rest.split_once("\n```").unwrap();
     let (statements, last_line) = example.rsplit_once('\n').unwrap();

@@ -11,7 +11,7 @@ use zip::write::SimpleFileOptions;
 /// The right answer to the first of two questions in *Who may lead*.
 const IS_BEHIND: &str = "No, S3 is behind";
 
-pub async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
+pub(crate) async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     // Each device has a server, and so a storage of its own.
     let site = copy_built_page();
     let servers = [(); 4].map(|()| serve(site.path()));
@@ -66,7 +66,7 @@ pub async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     assert!(csv.lines().skip(1).zip(expected).all(|(row, part)| row.contains(part)), "{csv}");
 }
 
-pub async fn a_question_and_its_explanation_are_in_view(page: &Page) {
+pub(crate) async fn a_question_and_its_explanation_are_in_view(page: &Page) {
     const IS_IN_VIEW: &str = "
         const text = document.querySelector(arguments[0]);
         if (!text) return false;
@@ -86,7 +86,7 @@ pub async fn a_question_and_its_explanation_are_in_view(page: &Page) {
     }
 }
 
-pub async fn a_frame_warns_before_the_first_answer(page: &Page) {
+pub(crate) async fn a_frame_warns_before_the_first_answer(page: &Page) {
     let folder = tempfile::tempdir().unwrap();
     let frame = format!(
         r#"<link rel="icon" href="data:,"><iframe width="1200" height="700" src="{}#lesson=who_may_lead"></iframe>"#,

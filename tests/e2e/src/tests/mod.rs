@@ -51,7 +51,7 @@ use e2e::{Frames, Page};
 use std::pin::Pin;
 
 /// An end-to-end test and its name.
-pub struct Test {
+pub(crate) struct Test {
     topic: &'static str,
     pub name: &'static str,
     pub marks: &'static [Mark],
@@ -60,7 +60,7 @@ pub struct Test {
 
 impl Test {
     /// Returns the full frame rate only for the tests that are about timing.
-    pub fn frames(&self) -> Frames {
+    pub(crate) fn frames(&self) -> Frames {
         let is_timed = ["first_minute", "high_speed", "slow_machine"].contains(&self.topic);
         if is_timed { Frames::Full } else { Frames::Few }
     }
@@ -68,7 +68,7 @@ impl Test {
 
 /// A change to where a test runs. Without one, that is only in Chromium, on the published page.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Mark {
+pub(crate) enum Mark {
     /// The plain `cargo xtask test` runs it on the local page, in Chromium or Firefox. It must need
     /// neither Chromium's DevTools protocol, nor npm's packages, nor the side tools.
     Mission,
@@ -93,7 +93,7 @@ macro_rules! tests {
 }
 
 /// All tests.
-pub const TESTS: &[Test] = tests![
+pub(crate) const TESTS: &[Test] = tests![
     // The longest test of the mission starts first.
     first_minute::the_readmes_steps_work_at_the_default_speed [Mission],
     first_minute::next_alone_leads_to_the_ending,
@@ -128,6 +128,7 @@ pub const TESTS: &[Test] = tests![
     sidebar::a_double_click_does_not_undo_itself [Firefox, WebKit],
     sidebar::a_double_press_acts_once_by_mouse_finger_and_key,
     sidebar::a_reload_says_what_was_recovered,
+    sidebar::every_attack_can_be_seen [Firefox, WebKit],
     faults::the_inspector_explains_a_server,
     faults::a_stuck_payment_is_explained_and_unblocked,
     faults::load_and_chaos_survive_a_reload,

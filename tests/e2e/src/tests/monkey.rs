@@ -44,7 +44,7 @@ const ADVANCE: &str = "
     return report() ?? raftbank.run(100).then(report, report)";
 
 /// No sequence of presses makes the engine panic.
-pub async fn random_input_causes_no_panic(page: &Page) {
+pub(crate) async fn random_input_causes_no_panic(page: &Page) {
     page.state().await;
     page.fix_random_numbers().await;
     page.run(HOLD_CLOCK, vec![]).await;

@@ -50,7 +50,7 @@ async fn text_of(page: &Page, selector: &str) -> Value {
 
 /// A selected AppendEntries in flight predicts its receiver's decision. After delivery it shows the
 /// same decision and links to the reply.
-pub async fn a_message_shows_the_papers_terms(page: &Page) {
+pub(crate) async fn a_message_shows_the_papers_terms(page: &Page) {
     page.leader_in_real_time().await;
     page.pause().await;
     page.enable_touch().await;
@@ -77,7 +77,7 @@ pub async fn a_message_shows_the_papers_terms(page: &Page) {
 }
 
 /// The leader shows all the state of Figure 2. After a crash it shows only the persistent part.
-pub async fn a_server_shows_the_papers_terms(page: &Page) {
+pub(crate) async fn a_server_shows_the_papers_terms(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.pause().await;
     page.type_keys(&leader[1..]).await;
@@ -121,7 +121,7 @@ step "It is nearly there."
 
 /// In a lesson on a phone, a server's card has the paper's terms, and a selected message appears in
 /// the sidebar above the lesson's buttons.
-pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
+pub(crate) async fn a_lesson_shows_the_papers_terms(page: &Page) {
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
     page.pause().await;
@@ -144,7 +144,7 @@ pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
 }
 
 /// The palette and Learn find the paper's terms, and the glossary maps them to the page's.
-pub async fn the_papers_terms_are_found(page: &Page) {
+pub(crate) async fn the_papers_terms_are_found(page: &Page) {
     page.leader_in_real_time().await;
     page.type_keys("/next index").await;
     page.dialog().named("nextIndex For each follower").click().await;
@@ -159,7 +159,7 @@ pub async fn the_papers_terms_are_found(page: &Page) {
 }
 
 /// On a phone the menu leads to the symbols and the glossary.
-pub async fn a_phone_explains_the_symbols(page: &Page) {
+pub(crate) async fn a_phone_explains_the_symbols(page: &Page) {
     page.set_viewport(390, 844).await;
     page.button("More").click().await;
     page.sidebar().named("Help").click().await;

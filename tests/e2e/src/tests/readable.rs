@@ -36,7 +36,7 @@ pub(super) async fn assert_readable(page: &Page, state: &str) {
     page.set_viewport(1280, 720).await;
 }
 
-pub async fn no_text_overlaps_or_is_clipped(page: &Page) {
+pub(crate) async fn no_text_overlaps_or_is_clipped(page: &Page) {
     for servers in [5, 9] {
         page.start_with(servers, &[]).await;
         play(page, &[("nudge S2", 1_000), ("Alice: transfer Bob 10 via S2", 15)]).await;
@@ -78,7 +78,7 @@ pub async fn no_text_overlaps_or_is_clipped(page: &Page) {
     page.button("Link S2–S3, cut").appears().await;
 }
 
-pub async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
+pub(crate) async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
     page.start_with(5, &[]).await;
     page.region("Payment").appears().await;
     let plant = "document.querySelector('.wallet').style.width = '5rem';
@@ -88,7 +88,7 @@ pub async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
     assert!(faults.contains("clipped: ") && faults.contains("overlap: "), "{faults}");
 }
 
-pub async fn the_ring_keeps_its_places(page: &Page) {
+pub(crate) async fn the_ring_keeps_its_places(page: &Page) {
     page.start_with(5, &[]).await;
     for (width, height) in [(1280, 720), (390, 844)] {
         page.set_viewport(width, height).await;
@@ -110,7 +110,7 @@ pub async fn the_ring_keeps_its_places(page: &Page) {
 }
 
 /// A visitor follows the tour by pointer, and reloads the page in the middle of it.
-pub async fn the_tour_waits_for_each_move(page: &Page) {
+pub(crate) async fn the_tour_waits_for_each_move(page: &Page) {
     let sidebar = page.sidebar();
     let moves: [&[&str]; 7] = [
         &["Pay Bob 10"],

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// Starting again and leaving a lesson can both be undone, and a reload restores the run that was
 /// shown.
-pub async fn starting_again_and_leaving_a_lesson_can_be_undone(page: &Page) {
+pub(crate) async fn starting_again_and_leaving_a_lesson_can_be_undone(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.open_from_menu("Settings").await;
@@ -43,7 +43,7 @@ pub async fn starting_again_and_leaving_a_lesson_can_be_undone(page: &Page) {
 
 /// After payments, a leader crash and a reload, the balances, the chain and the receipts are
 /// intact, and the chain keeps growing.
-pub async fn the_bank_survives_a_reload(page: &Page) {
+pub(crate) async fn the_bank_survives_a_reload(page: &Page) {
     let first = page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     assert_eq!(page.balance("Bob").await, Some(130));
@@ -80,7 +80,7 @@ pub async fn the_bank_survives_a_reload(page: &Page) {
 
 /// A request that is pending for lack of a quorum survives a reload, and is then executed exactly
 /// once.
-pub async fn an_unanswered_request_survives_a_reload(page: &Page) {
+pub(crate) async fn an_unanswered_request_survives_a_reload(page: &Page) {
     page.leader_in_real_time().await;
     page.run("['S1', 'S2', 'S3'].forEach((id) => raftbank.act(`crash ${id}`))", vec![]).await;
     page.submit_payment("Alice", "Bob", 7).await;
@@ -95,7 +95,7 @@ pub async fn an_unanswered_request_survives_a_reload(page: &Page) {
 
 /// A killed browser takes localStorage back in time. This does the same without a kill, to a moment
 /// after the journal's full copy, so that only a batch of changes has the payment.
-pub async fn the_journal_restores_what_local_storage_lost(page: &Page) {
+pub(crate) async fn the_journal_restores_what_local_storage_lost(page: &Page) {
     page.leader_in_real_time().await;
     let has_full_copy = "return raftbankJournal.read(0).then((batches) => batches.length > 0)";
     page.wait_until("the journal has begun", async || {
@@ -114,7 +114,7 @@ pub async fn the_journal_restores_what_local_storage_lost(page: &Page) {
 }
 
 /// A bank that a lie broke in release 0.5.0 names the liar, and can be left for a sound one.
-pub async fn a_broken_bank_is_rebuilt(page: &Page) {
+pub(crate) async fn a_broken_bank_is_rebuilt(page: &Page) {
     let keys = include_str!("../../../released/3065275c/broken/three_servers.json");
     let script = format!("localStorage.clear(); Object.assign(localStorage, {keys});");
     let restore = page.add_init_script(&script).await;
@@ -135,7 +135,7 @@ pub async fn a_broken_bank_is_rebuilt(page: &Page) {
 /// A payment shown as committed survives killing the browser once the journal has it. At the first
 /// kill the browser has not flushed localStorage yet, and at the second it has flushed only older
 /// data.
-pub async fn a_killed_browser_loses_nothing(page: &Page) {
+pub(crate) async fn a_killed_browser_loses_nothing(page: &Page) {
     let profile = std::env::temp_dir().join(format!("raftbank-e2e-{}", std::process::id()));
     for balance in [90, 80] {
         let killed = page.open_in(&profile).await;
@@ -158,7 +158,7 @@ pub async fn a_killed_browser_loses_nothing(page: &Page) {
 
 /// After an engine panic the page reports it, offers the run as a file, and can go back to before
 /// it. The saved bank is intact.
-pub async fn an_engine_panic_loses_nothing(page: &Page) {
+pub(crate) async fn an_engine_panic_loses_nothing(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
@@ -203,7 +203,7 @@ pub async fn an_engine_panic_loses_nothing(page: &Page) {
 }
 
 /// A trap is no panic, so the engine's own banner does not report it.
-pub async fn a_trap_is_reported(page: &Page) {
+pub(crate) async fn a_trap_is_reported(page: &Page) {
     page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 30).await;
     // The engine reads the clock in every frame.

@@ -3,7 +3,7 @@
 use e2e::Page;
 
 /// One payment is refused in a block and another at once. The views mark both.
-pub async fn refused_payments_look_refused(page: &Page) {
+pub(crate) async fn refused_payments_look_refused(page: &Page) {
     const PAY: &str = "
         return raftbank.run(1000).then(() => {
             raftbank.act('Carol: transfer Alice 150');

@@ -29,7 +29,7 @@ async fn wait_until_repaired(page: &Page, server: &str) {
 }
 
 /// The banner repairs a damaged block. Undo brings the damaged disk back, in the storage too.
-pub async fn a_repair_can_be_undone(page: &Page) {
+pub(crate) async fn a_repair_can_be_undone(page: &Page) {
     let (server, key) = damage(page, "block/2").await;
     let sidebar = page.sidebar();
     sidebar.button("Repair from the others").click().await;
@@ -52,7 +52,7 @@ pub async fn a_repair_can_be_undone(page: &Page) {
 
 /// The inspector repairs a server that lost its term and vote. A reload during the repair does no
 /// harm.
-pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
+pub(crate) async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     let (server, _) = damage(page, "state").await;
     page.button("Pause").click().await;
     page.inspect(server).await;
@@ -72,7 +72,7 @@ pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
 
 /// The inspector cancels a pending repair, which leaves the damaged keys unchanged and notes the
 /// server's seat for the next repair.
-pub async fn a_repair_can_be_cancelled(page: &Page) {
+pub(crate) async fn a_repair_can_be_cancelled(page: &Page) {
     let (server, key) = damage(page, "state").await;
     page.button("Pause").click().await;
     page.inspect(server).await;
@@ -86,7 +86,7 @@ pub async fn a_repair_can_be_cancelled(page: &Page) {
 }
 
 /// The inspector slows down one disk and restores its speed. Neither leaves a key in the storage.
-pub async fn one_disk_can_be_slow(page: &Page) {
+pub(crate) async fn one_disk_can_be_slow(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.inspect(&leader).await;
     let inspector = page.region("Inspector");

@@ -30,7 +30,7 @@ async fn matching(page: &Page, script: &str, selectors: &[&str]) -> Value {
     page.run(script, vec![json!(selectors)]).await
 }
 
-pub async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
+pub(crate) async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
     fork(page).await;
     // The last size is a laptop at 200% zoom.
     for (width, height) in [(820, 1180), (768, 1024), (390, 844), (360, 640), (640, 360)] {
@@ -51,7 +51,7 @@ pub async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
     assert_eq!(page.run("return document.querySelector('.strip').offsetWidth", vec![]).await, 820);
 }
 
-pub async fn forced_colours_keep_marks_and_outlines(page: &Page) {
+pub(crate) async fn forced_colours_keep_marks_and_outlines(page: &Page) {
     let media = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
     page.devtools("Emulation.setEmulatedMedia", media).await;
     fork(page).await;

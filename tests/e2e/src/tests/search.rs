@@ -10,7 +10,7 @@ use std::fs;
 const RULE: &str = "verification Check every block before you accept it (not part of Raft).";
 
 /// Script that counts the workers that were started and not terminated.
-pub const COUNT_WORKERS: &str = "
+pub(crate) const COUNT_WORKERS: &str = "
     window.workers = 0;
     window.Worker = class extends Worker {
       constructor(...all) { super(...all); window.workers++; }
@@ -18,7 +18,7 @@ pub const COUNT_WORKERS: &str = "
     };";
 
 /// The failing run opens at the violation. The user's bank and storage do not change.
-pub async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page: &Page) {
+pub(crate) async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 7).await;
     page.pause().await;
@@ -60,7 +60,7 @@ pub async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page: &Page)
 
 /// Escape and the Cancel button both terminate the worker. With all rules on, the search runs long
 /// enough to be cancelled.
-pub async fn a_search_is_cancelled(page: &Page) {
+pub(crate) async fn a_search_is_cancelled(page: &Page) {
     page.state().await;
     page.run(COUNT_WORKERS, vec![]).await;
     let sidebar = page.sidebar();
@@ -75,7 +75,7 @@ pub async fn a_search_is_cancelled(page: &Page) {
     }
 }
 
-pub async fn a_search_that_finds_nothing_says_so(page: &Page) {
+pub(crate) async fn a_search_that_finds_nothing_says_so(page: &Page) {
     // One server is quick to search.
     page.start_with(1, &["pre-vote"]).await;
     page.find_a_failure().await;
@@ -90,7 +90,7 @@ pub async fn a_search_that_finds_nothing_says_so(page: &Page) {
     assert_ne!(sidebar.text().await, first, "it names other seeds");
 }
 
-pub async fn a_failure_is_found_without_a_network(page: &Page) {
+pub(crate) async fn a_failure_is_found_without_a_network(page: &Page) {
     let copy = copy_built_page();
     let server = serve(copy.path());
     page.go(server.address()).await;
@@ -105,7 +105,7 @@ pub async fn a_failure_is_found_without_a_network(page: &Page) {
 }
 
 /// Two failures are reported: a missing worker script, and an error from the engine.
-pub async fn a_search_that_cannot_run_says_why(page: &Page) {
+pub(crate) async fn a_search_that_cannot_run_says_why(page: &Page) {
     let copy = copy_built_page();
     let files = fs::read_dir(copy.path()).expect("the copy is there").flatten();
     let mut files = files.map(|entry| entry.path());
@@ -131,7 +131,7 @@ pub async fn a_search_that_cannot_run_says_why(page: &Page) {
     page.console_errors().await;
 }
 
-pub async fn a_search_is_accessible(page: &Page) {
+pub(crate) async fn a_search_is_accessible(page: &Page) {
     let sidebar = page.sidebar();
     for (scheme, width, height) in [("light", 1280, 720), ("dark", 390, 844)] {
         page.set_color_scheme(scheme).await;
@@ -165,7 +165,7 @@ async fn switch_off_verification(page: &Page) {
 
 /// Returns the current run and all of localStorage, except the chosen speed and the journal marker,
 /// which is updated shortly after the last write.
-pub async fn snapshot(page: &Page) -> Value {
+pub(crate) async fn snapshot(page: &Page) -> Value {
     const READ: &str = "
         const notTheBank = { 'raftbank-journal': null, 'raftbank-speed': null };
         return [raftbank.export(), { ...localStorage, ...notTheBank }];";

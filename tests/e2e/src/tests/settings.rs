@@ -16,7 +16,7 @@ async fn set_up(page: &Page) -> Value {
 }
 
 /// Undo restores the old bank with its own settings, which *Start again* then uses.
-pub async fn the_originals_set_up_is_five_presses_and_can_be_undone(page: &Page) {
+pub(crate) async fn the_originals_set_up_is_five_presses_and_can_be_undone(page: &Page) {
     page.region("Cluster").appears().await;
     let sidebar = page.sidebar();
     let before = set_up(page).await;
@@ -42,7 +42,7 @@ pub async fn the_originals_set_up_is_five_presses_and_can_be_undone(page: &Page)
 }
 
 /// The trace behind *Why?* names pre-vote and leads to a bank without it, which is saved and has a way back.
-pub async fn the_papers_raft_is_one_press(page: &Page) {
+pub(crate) async fn the_papers_raft_is_one_press(page: &Page) {
     page.region("Cluster").appears().await;
     let lose_majority = "for (const id of [1, 2, 3]) raftbank.act(`crash S${id}`);
                          return raftbank.run(3000)";
@@ -62,7 +62,7 @@ pub async fn the_papers_raft_is_one_press(page: &Page) {
     assert_eq!(page.state().await["safety"]["rules_off"], json!([]));
 }
 
-pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
+pub(crate) async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
     page.region("Cluster").appears().await;
     page.run("return raftbank.run(1500)", vec![]).await;
     page.run("raftbank.act('Alice: transfer Bob 7'); return raftbank.run(1000)", vec![]).await;
@@ -82,7 +82,7 @@ pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
     assert!(!lines.contains("timer fired"), "only messages are listed: {lines}");
 }
 
-pub async fn about_gives_the_credits(page: &Page) {
+pub(crate) async fn about_gives_the_credits(page: &Page) {
     choose_in_menu(page, "Help").await;
     page.find("radio", "About").click().await;
     for text in ["Zexi Huang", "Mert Kosan", "Ongaro", "MIT licence"] {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// A link shared at an earlier moment opens in a new tab at that moment, with the same state. The
 /// user's own bank is unaffected.
-pub async fn a_shared_link_shows_the_same_run(page: &Page) {
+pub(crate) async fn a_shared_link_shows_the_same_run(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Share").click().await;
@@ -70,7 +70,7 @@ async fn stored_blocks(page: &Page) -> Vec<Value> {
 }
 
 /// An unreadable link is reported, and the user's own bank keeps running and being saved.
-pub async fn a_broken_link_changes_nothing(page: &Page) {
+pub(crate) async fn a_broken_link_changes_nothing(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
 
@@ -112,7 +112,7 @@ const DEFLATE_BOMB: &str = "
 
 /// An exported run is imported at the same moment, and the user's own bank is kept. An invalid file
 /// is reported and changes nothing.
-pub async fn a_file_is_imported(page: &Page) {
+pub(crate) async fn a_file_is_imported(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
@@ -143,7 +143,7 @@ pub async fn a_file_is_imported(page: &Page) {
 }
 
 /// The diagram is exported with a caption and a legend, as a self-contained SVG and as a PNG.
-pub async fn the_diagram_is_saved_as_svg_and_png(page: &Page) {
+pub(crate) async fn the_diagram_is_saved_as_svg_and_png(page: &Page) {
     page.leader_in_real_time().await;
     page.button("Share").click().await;
     let sidebar = page.sidebar();
@@ -175,7 +175,7 @@ pub async fn the_diagram_is_saved_as_svg_and_png(page: &Page) {
     assert!(image.text.starts_with("\u{fffd}PNG"), "{} is no PNG", image.name);
 }
 
-pub async fn a_link_is_copied_over_plain_http(page: &Page) {
+pub(crate) async fn a_link_is_copied_over_plain_http(page: &Page) {
     page.go(&page.plain_http_address()).await;
     page.button("Share").click().await;
     page.text_field("Link").appears().await;

@@ -14,7 +14,7 @@ fn module_path(folder: &Path) -> PathBuf {
 }
 
 /// The page says why a tool is not there yet, and opens it when it is.
-pub async fn a_missing_tool_says_why_and_opens_later(page: &Page) {
+pub(crate) async fn a_missing_tool_says_why_and_opens_later(page: &Page) {
     let copy = copy_built_page();
     let path = module_path(copy.path());
     let status = copy.path().join("raftbank-tools.status");
@@ -48,7 +48,7 @@ pub async fn a_missing_tool_says_why_and_opens_later(page: &Page) {
 
 /// Without a network, the tools open only after one visit. That visit may be the very first, which
 /// the offline worker does not see, and it also counts for the next version.
-pub async fn the_tools_work_offline_after_one_visit(page: &Page) {
+pub(crate) async fn the_tools_work_offline_after_one_visit(page: &Page) {
     let copy = copy_built_page();
     let server = serve(copy.path());
     page.go(server.address()).await;

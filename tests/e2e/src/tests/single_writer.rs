@@ -21,7 +21,7 @@ async fn all_servers_recover(page: &Page, balance: u64) {
 
 /// WebKit releases the lock of a page that enters its back/forward cache, and restores the page
 /// without it.
-pub async fn a_cached_page_loses_no_payment(page: &Page) {
+pub(crate) async fn a_cached_page_loses_no_payment(page: &Page) {
     for release in RELEASES {
         // The bank starts with 82 for Alice. The amounts are powers of two, so that her balance
         // shows which payment is missing.
@@ -56,7 +56,7 @@ async fn wait_for_reload(page: &Page, balance: u64) {
     .await;
 }
 
-pub async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
+pub(crate) async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
     let address = page.plain_http_address();
     let client = page.client();
     let sidebar = page.sidebar();
@@ -94,7 +94,7 @@ pub async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
 
 /// Another tab takes over the writer token while this one is under load, without a `storage` event.
 /// This tab must stop writing.
-pub async fn a_superseded_tab_writes_nothing(page: &Page) {
+pub(crate) async fn a_superseded_tab_writes_nothing(page: &Page) {
     pay(page, 1).await;
     let stored =
         "const bank = Object.entries(localStorage).filter(([key]) => !key.includes('writer'));

@@ -25,7 +25,7 @@ async fn without_rendering(page: &Page, steps: impl AsyncFnOnce()) {
     assert_ne!(page.run("return release()", vec![]).await, 0, "no render was held back");
 }
 
-pub async fn a_slow_lab_loses_no_key(page: &Page) {
+pub(crate) async fn a_slow_lab_loses_no_key(page: &Page) {
     let logs = page.region("Logs");
     page.go(&format!("{}#lab=1-1&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
@@ -54,7 +54,7 @@ pub async fn a_slow_lab_loses_no_key(page: &Page) {
     wait_for_fragment(page, "#lab=1.4-1.5&ask=occur").await;
 }
 
-pub async fn commands_start_where_a_slow_seek_ends(page: &Page) {
+pub(crate) async fn commands_start_where_a_slow_seek_ends(page: &Page) {
     page.state().await;
     page.pause().await;
     // Each look at the clock uses up a frame's budget, so no seek ends within its own command.
@@ -77,7 +77,7 @@ pub async fn commands_start_where_a_slow_seek_ends(page: &Page) {
     super::banks::expect_status(page, "This is a branch").await;
 }
 
-pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
+pub(crate) async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
     page.leader_in_real_time().await;
     let form = page.open_card("Alice").await;
     form.text_field("Amount").fill("").await;
@@ -94,7 +94,7 @@ pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
     page.wait_until("Carol is paid", async || page.balance("Carol").await == Some(123)).await;
 }
 
-pub async fn slow_settings_take_what_was_typed(page: &Page) {
+pub(crate) async fn slow_settings_take_what_was_typed(page: &Page) {
     let sidebar = page.sidebar();
     let run = async || page.run("return raftbank.export()", vec![]).await;
     page.open_from_menu("Settings").await;
@@ -116,7 +116,7 @@ pub async fn slow_settings_take_what_was_typed(page: &Page) {
     assert_eq!((&config["spares"], &config["clients"]), (&json!(3), &json!(2)));
 }
 
-pub async fn a_slow_share_form_keeps_every_field(page: &Page) {
+pub(crate) async fn a_slow_share_form_keeps_every_field(page: &Page) {
     let sidebar = page.sidebar();
     page.button("Share").click().await;
     page.text_field("Link").appears().await;
@@ -137,7 +137,7 @@ pub async fn a_slow_share_form_keeps_every_field(page: &Page) {
     sidebar.shows("height=\"555\"").await;
 }
 
-pub async fn a_slow_workspace_keeps_every_field(page: &Page) {
+pub(crate) async fn a_slow_workspace_keeps_every_field(page: &Page) {
     let workspace = page.region("Workspace");
     page.state().await;
     page.open_tab("Links").await;
@@ -164,7 +164,7 @@ pub async fn a_slow_workspace_keeps_every_field(page: &Page) {
     assert_eq!(search.value().await, "leader");
 }
 
-pub async fn a_slow_editor_plays_what_was_typed(page: &Page) {
+pub(crate) async fn a_slow_editor_plays_what_was_typed(page: &Page) {
     let learn = page.region("Learn");
     page.button("Learn").click().await;
     learn.named("Write").click().await;

@@ -4,7 +4,7 @@ use e2e::Page;
 use serde_json::{Value, json};
 
 /// A script that fills the storage with other data, under the key `filler`.
-pub const FILL_STORAGE: &str = "let size = 1 << 22;
+pub(crate) const FILL_STORAGE: &str = "let size = 1 << 22;
     let text = '';
     while (size > 0) {
       try { localStorage.setItem('filler', text + 'x'.repeat(size)); text += 'x'.repeat(size); }
@@ -13,7 +13,7 @@ pub const FILL_STORAGE: &str = "let size = 1 << 22;
     return text.length > 1 << 20";
 
 /// Damaged keys are reported by name and preserved. A damaged block stops only its own server.
-pub async fn damaged_keys_are_reported(page: &Page) {
+pub(crate) async fn damaged_keys_are_reported(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
@@ -51,7 +51,7 @@ pub async fn damaged_keys_are_reported(page: &Page) {
 }
 
 /// The same payment again is a new one, although the client has forgotten its request numbers.
-pub async fn a_client_without_its_record_pays_again(page: &Page) {
+pub(crate) async fn a_client_without_its_record_pays_again(page: &Page) {
     super::banks::pay(page, 10).await;
     page.pause().await;
     page.wait_for_journal().await;
@@ -64,7 +64,7 @@ pub async fn a_client_without_its_record_pays_again(page: &Page) {
 }
 
 /// The page reports it when some or all of its stored keys are deleted.
-pub async fn deleted_keys_are_reported(page: &Page) {
+pub(crate) async fn deleted_keys_are_reported(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
@@ -134,7 +134,7 @@ async fn sidebar_text(page: &Page) -> String {
 
 /// With storage blocked, the bank runs in memory and says so. With storage full, servers stop
 /// rather than acknowledge unsaved data, and can be restarted once there is space.
-pub async fn blocked_or_full_storage_is_reported(page: &Page) {
+pub(crate) async fn blocked_or_full_storage_is_reported(page: &Page) {
     let block = "Object.defineProperty(window, 'localStorage', { configurable: true,
                    get() { throw new DOMException('denied', 'SecurityError'); } })";
     let blocked = page.add_init_script(block).await;
@@ -179,7 +179,7 @@ pub async fn blocked_or_full_storage_is_reported(page: &Page) {
 }
 
 /// A second tab shows an unsaved copy and says so. Its payments do not affect the first tab's bank.
-pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
+pub(crate) async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 5).await;
     let commit_index = page.commit_index().await;
@@ -222,7 +222,7 @@ pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     page.assert_no_violations().await;
 }
 
-pub async fn a_slow_lock_is_not_mistaken_for_another_tab(page: &Page) {
+pub(crate) async fn a_slow_lock_is_not_mistaken_for_another_tab(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 5).await;
     let sidebar = page.sidebar();
@@ -237,7 +237,7 @@ pub async fn a_slow_lock_is_not_mistaken_for_another_tab(page: &Page) {
     assert!(!text.contains("another tab"), "nobody else has the bank: {text}");
 }
 
-pub async fn a_missing_journal_is_reported(page: &Page) {
+pub(crate) async fn a_missing_journal_is_reported(page: &Page) {
     page.add_init_script(
         "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); }",
     )
@@ -251,7 +251,7 @@ pub async fn a_missing_journal_is_reported(page: &Page) {
     super::released::wait_for_alice_balance(page, 90).await;
 }
 
-pub async fn a_journal_that_never_answers_is_reported(page: &Page) {
+pub(crate) async fn a_journal_that_never_answers_is_reported(page: &Page) {
     page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 10).await;
     // An old mark makes the page read the journal. Its wait of 20 seconds is shortened.
@@ -268,7 +268,7 @@ pub async fn a_journal_that_never_answers_is_reported(page: &Page) {
     super::released::wait_for_alice_balance(page, 90).await;
 }
 
-pub async fn persistence_is_requested_with_the_first_payment(page: &Page) {
+pub(crate) async fn persistence_is_requested_with_the_first_payment(page: &Page) {
     page.add_init_script("window.asked = 0; navigator.storage.persist = async () => ++asked").await;
     page.reload().await;
     page.leader_in_real_time().await;
@@ -278,7 +278,7 @@ pub async fn persistence_is_requested_with_the_first_payment(page: &Page) {
     }
 }
 
-pub async fn the_list_warns_unless_the_storage_is_persistent(page: &Page) {
+pub(crate) async fn the_list_warns_unless_the_storage_is_persistent(page: &Page) {
     const WARNING: &str = "This browser may delete your banks";
     // The answers to `persisted()` when the page opens, and to `persist()` at the first payment.
     for (was_granted, is_granted) in [(false, false), (false, true), (true, false)] {

@@ -79,14 +79,14 @@ async fn the_tool_opens_and_the_bank_is_whole(page: &Page, host: &Host) {
     assert!(errors.iter().all(|error| error.contains("404")), "{errors:?}");
 }
 
-pub async fn a_link_to_a_tool_opens_after_an_update(page: &Page) {
+pub(crate) async fn a_link_to_a_tool_opens_after_an_update(page: &Page) {
     let host = Host::visited(page, earlier_build()).await;
     host.publish_and_open_tool(page).await;
     the_tool_opens_and_the_bank_is_whole(page, &host).await;
 }
 
 /// A reload could lose a branch or an unsaved run, so it waits for the visitor's press.
-pub async fn a_tool_offers_the_new_version_to_a_visitor_who_is_at_work(page: &Page) {
+pub(crate) async fn a_tool_offers_the_new_version_to_a_visitor_who_is_at_work(page: &Page) {
     let host = Host::visited(page, earlier_build()).await;
     host.publish();
     page.run("window.isOldDocument = true; location.hash = arguments[0]", vec![TOOL_LINK.into()])
@@ -113,13 +113,13 @@ async fn fail_with_release_0_4_0(page: &Page) -> Host {
 }
 
 /// That release's message says "Load the page again".
-pub async fn a_visitor_of_release_0_4_0_reloads_and_gets_the_tool(page: &Page) {
+pub(crate) async fn a_visitor_of_release_0_4_0_reloads_and_gets_the_tool(page: &Page) {
     let host = fail_with_release_0_4_0(page).await;
     page.reload().await;
     the_tool_opens_and_the_bank_is_whole(page, &host).await;
 }
 
-pub async fn a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool(page: &Page) {
+pub(crate) async fn a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool(page: &Page) {
     let host = fail_with_release_0_4_0(page).await;
     // The first request went to the old worker, unless the new one was very quick.
     if !page.sidebar().text().await.contains("has been updated") {

@@ -7,7 +7,7 @@ use serde_json::json;
 
 /// The Ledger shows all logs side by side. A block is selected with the mouse, and its neighbours
 /// with the keyboard.
-pub async fn the_ledger_shows_all_logs(page: &Page) {
+pub(crate) async fn the_ledger_shows_all_logs(page: &Page) {
     page.leader_in_real_time().await;
     for amount in 1..=3 {
         page.pay("Alice", "Bob", amount).await;
@@ -35,7 +35,7 @@ pub async fn the_ledger_shows_all_logs(page: &Page) {
 
 /// A block is found in the chain and modified on one disk. That server refuses to start until the
 /// change is undone.
-pub async fn a_stored_block_is_tampered_with(page: &Page) {
+pub(crate) async fn a_stored_block_is_tampered_with(page: &Page) {
     page.leader_in_real_time().await;
     for amount in 1..=3 {
         page.pay("Alice", "Bob", amount).await;
@@ -72,7 +72,7 @@ pub async fn a_stored_block_is_tampered_with(page: &Page) {
 
 /// The space-time diagram is zoomed and panned by mouse and keyboard, and an event in it is
 /// selected.
-pub async fn the_space_time_diagram_zooms_pans_and_selects(page: &Page) {
+pub(crate) async fn the_space_time_diagram_zooms_pans_and_selects(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 5).await;
     page.pause().await;
@@ -129,7 +129,7 @@ const POINTER: &str = "
 ";
 
 /// The client history reports whether it is linearizable, and links to the first wrong response.
-pub async fn the_clients_history_shows_the_first_error(page: &Page) {
+pub(crate) async fn the_clients_history_shows_the_first_error(page: &Page) {
     page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 5).await;
     page.pause().await;
@@ -166,7 +166,7 @@ const ADVANCE_LESSON: &str = "
 ";
 
 /// The charts read out their values at a selected moment, and can jump to it.
-pub async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
+pub(crate) async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
     page.start_with(5, &[]).await;
     page.run("raftbank.act('load 20/s'); return raftbank.run(27000).then(() => 0)", vec![]).await;
     page.open_tab("Charts").await;
@@ -186,7 +186,7 @@ pub async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
 
 /// A link is cut in one direction with the mouse and restored with the keyboard. The Links, Log and
 /// Follow views all show the cut.
-pub async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
+pub(crate) async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
     let leader = page.leader_in_real_time().await;
     let other = if leader == "S1" { "S2" } else { "S1" };
     let (outgoing, back) = (format!("{leader} to {other}"), format!("{other} to {leader}"));

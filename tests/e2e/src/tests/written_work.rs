@@ -8,9 +8,9 @@ use e2e::Page;
 const OWN_WORDS: &str = "my own words";
 
 /// Script that returns once all earlier writes to the copy in IndexedDB are complete.
-pub const WAIT_FOR_COPY: &str = "return raftbankWork.synchronise()";
+pub(crate) const WAIT_FOR_COPY: &str = "return raftbankWork.synchronise()";
 
-pub const BLOCK_INDEXED_DB: &str =
+pub(crate) const BLOCK_INDEXED_DB: &str =
     "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); }";
 
 /// Script that returns all that is in localStorage and in the copy, except for the filler.
@@ -20,7 +20,7 @@ const READ_BOTH: &str = "
       .then((database) => result(database.transaction('work').objectStore('work').getAll()))
       .then((copies) => JSON.stringify([copies, { ...localStorage, filler: '' }]));";
 
-pub async fn written_work_survives_a_killed_browser(page: &Page) {
+pub(crate) async fn written_work_survives_a_killed_browser(page: &Page) {
     let profile = tempfile::tempdir().expect("there is a folder for temporary files");
     let killed = page.open_in(profile.path()).await;
     write_work(&killed).await;
@@ -31,13 +31,13 @@ pub async fn written_work_survives_a_killed_browser(page: &Page) {
     reopened.close().await;
 }
 
-pub async fn written_work_survives_a_cleared_local_storage(page: &Page) {
+pub(crate) async fn written_work_survives_a_cleared_local_storage(page: &Page) {
     write_work(page).await;
     clear_local_storage(page).await;
     assert_work_is_kept(page).await;
 }
 
-pub async fn a_visit_without_the_copy_replaces_nothing(page: &Page) {
+pub(crate) async fn a_visit_without_the_copy_replaces_nothing(page: &Page) {
     answer_terms(page, page.address(), WRONG).await;
     write_lesson(page, OWN_WORDS).await;
     page.run(WAIT_FOR_COPY, vec![]).await;
@@ -60,7 +60,7 @@ pub async fn a_visit_without_the_copy_replaces_nothing(page: &Page) {
 }
 
 /// A busy page draws late, and the visitor may have left by then.
-pub async fn a_script_is_saved_before_its_edit_is_drawn(page: &Page) {
+pub(crate) async fn a_script_is_saved_before_its_edit_is_drawn(page: &Page) {
     const TYPE_AND_READ: &str = "
         const field = document.querySelector('#tool textarea');
         for (const letter of '// abc') {
@@ -75,7 +75,7 @@ pub async fn a_script_is_saved_before_its_edit_is_drawn(page: &Page) {
     assert_eq!(stored[1], "", "each letter continues the same draft");
 }
 
-pub async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) {
+pub(crate) async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) {
     const AN_ANSWER: &str = "has_challenge";
     page.region("Cluster").appears().await;
     clear_local_storage(page).await;
@@ -91,7 +91,7 @@ pub async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) 
     wait_until_stored(page, AN_ANSWER, false).await;
 }
 
-pub async fn a_deletion_that_misses_the_copy_says_so_and_is_completed_later(page: &Page) {
+pub(crate) async fn a_deletion_that_misses_the_copy_says_so_and_is_completed_later(page: &Page) {
     write_lesson(page, OWN_WORDS).await;
     page.text_field("Text of the lesson").fill("# other words").await;
     page.run(WAIT_FOR_COPY, vec![]).await;

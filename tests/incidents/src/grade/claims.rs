@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// Everything that an analysis asserts.
 #[derive(Clone, Debug, Default)]
-pub struct Claims {
+pub(super) struct Claims {
     pub headline: String,
     /// All sentences of the headline, the account and the causes, with their suggestions.
     pub sentences: Vec<String>,
@@ -35,18 +35,18 @@ pub struct Claims {
 
 /// A time without commits: the window in which it lies, and the claimed bounds on its length.
 #[derive(Clone, Debug)]
-pub struct Outage {
+pub(super) struct Outage {
     pub window: Interval,
     pub least_us: u64,
     pub most_us: Option<u64>,
 }
 
 /// The real server behind each name, ID and address.
-pub struct Aliases(BTreeMap<String, usize>);
+pub(super) struct Aliases(BTreeMap<String, usize>);
 
 impl Aliases {
     /// Collects the IDs under which each server prints its own file.
-    pub fn new(all_files: &Analysis) -> Self {
+    pub(super) fn new(all_files: &Analysis) -> Self {
         let log = &all_files.report.log;
         let mut aliases: BTreeMap<_, _> = NAMES.map(str::to_owned).into_iter().zip(0..).collect();
         aliases.extend((0..NAMES.len()).map(|server| (pod_name(server), server)));
@@ -62,7 +62,7 @@ impl Aliases {
 
 impl Claims {
     /// Collects the claims about every cluster that the analysis found.
-    pub fn new(analysis: &Analysis, aliases: &Aliases) -> Self {
+    pub(super) fn new(analysis: &Analysis, aliases: &Aliases) -> Self {
         let log = &analysis.report.log;
         let origin = origin_us(log);
         let interval = |from: u64, until: u64| origin + from..origin + until;

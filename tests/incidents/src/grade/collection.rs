@@ -38,10 +38,10 @@ static TIME: LazyLock<Regex> = LazyLock::new(|| {
 });
 
 /// A server and the text of its log.
-pub type ServerLog = (usize, String);
+pub(super) type ServerLog = (usize, String);
 
 /// The complete logs of an incident.
-pub struct Logs<'a> {
+pub(super) struct Logs<'a> {
     pub by_server: &'a [ServerLog],
     /// Every line with its server, by time.
     pub merged: Vec<(usize, &'a str)>,
@@ -49,7 +49,7 @@ pub struct Logs<'a> {
 
 /// One form in which the logs are given to the log reader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Collection {
+pub(super) enum Collection {
     /// One file for each server, as it was written.
     Plain,
     /// Only this server's file.
@@ -69,7 +69,7 @@ pub enum Collection {
 }
 
 impl Collection {
-    pub fn all(logs: &[ServerLog]) -> Vec<Self> {
+    pub(super) fn all(logs: &[ServerLog]) -> Vec<Self> {
         let mut all = vec![Self::Plain, Self::Rotated, Self::Stern, Self::Warnings];
         for &(server, _) in logs {
             all.push(Self::Alone(server));
@@ -79,12 +79,12 @@ impl Collection {
     }
 
     /// Whether it has every line with its true time, so that a report must be right.
-    pub fn is_complete(self) -> bool {
+    pub(super) fn is_complete(self) -> bool {
         matches!(self, Self::Plain | Self::Rotated | Self::Stern)
     }
 
     /// Returns the name and the text of each file.
-    pub fn files(self, logs: &Logs) -> Vec<(String, String)> {
+    pub(super) fn files(self, logs: &Logs) -> Vec<(String, String)> {
         match self {
             Self::Stern => return vec![("stern.txt".to_owned(), with_prefixes(logs))],
             Self::Excerpt(excerpt) => return excerpt.files(logs),
@@ -123,7 +123,7 @@ impl fmt::Display for Collection {
 }
 
 impl<'a> Logs<'a> {
-    pub fn new(by_server: &'a [ServerLog]) -> Self {
+    pub(super) fn new(by_server: &'a [ServerLog]) -> Self {
         let mut lines = Vec::new();
         for (server, text) in by_server {
             // A line without a time, or with an earlier one, stays behind the line before it.
@@ -138,7 +138,7 @@ impl<'a> Logs<'a> {
     }
 }
 
-pub fn pod_name(server: usize) -> String {
+pub(super) fn pod_name(server: usize) -> String {
     format!("raft-{server}")
 }
 

@@ -10,7 +10,7 @@ const PASTED_LINES: usize = 20;
 
 /// Consecutive lines of the logs, counted from 0 and without line `until`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Excerpt {
+pub(super) struct Excerpt {
     pub source: Source,
     pub from: usize,
     pub until: usize,
@@ -18,7 +18,7 @@ pub struct Excerpt {
 
 /// The lines that an [`Excerpt`] counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub(super) enum Source {
     /// Those of this server. The other files are left out.
     Server(usize),
     /// Those of all servers by time, so that the files are cut at one moment, as by `--since`.
@@ -30,7 +30,7 @@ pub enum Source {
 impl Excerpt {
     /// Returns, for a cut at every `step` lines, all lines before it, all after it, and a few after
     /// it.
-    pub fn all(logs: &[ServerLog], step: NonZeroUsize) -> Vec<Self> {
+    pub(super) fn all(logs: &[ServerLog], step: NonZeroUsize) -> Vec<Self> {
         let lengths = || logs.iter().map(|(_, text)| text.lines().count());
         let servers = logs.iter().map(|(server, _)| Source::Server(*server)).zip(lengths());
         let longest = lengths().max().unwrap_or(0);
@@ -49,7 +49,7 @@ impl Excerpt {
     }
 
     /// Returns the name and the text of each file that has a line in the excerpt.
-    pub fn files(self, Logs { by_server, merged }: &Logs) -> Vec<(String, String)> {
+    pub(super) fn files(self, Logs { by_server, merged }: &Logs) -> Vec<(String, String)> {
         let files = by_server.iter().map(|(own, text)| {
             let own_lines = |cut: usize| match self.source {
                 Source::Server(server) if server != *own => 0,

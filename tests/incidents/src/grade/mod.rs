@@ -55,7 +55,7 @@ impl Slack {
 
 /// The mistakes in all reports about one incident, and the headline of the report on its plain
 /// logs.
-pub struct Grade {
+pub(crate) struct Grade {
     headline: String,
     pub reports: usize,
     pub falsehoods: Vec<String>,
@@ -64,7 +64,7 @@ pub struct Grade {
 
 impl Grade {
     /// Grades the logs in `folder`. The files of a false report are saved beside that folder.
-    pub fn new(
+    pub(crate) fn new(
         product: Product,
         incident: Incident,
         truth: &Truth,
@@ -112,7 +112,7 @@ impl Grade {
         Ok(grade)
     }
 
-    pub fn is_right(&self) -> bool {
+    pub(crate) fn is_right(&self) -> bool {
         self.falsehoods.is_empty() && self.omissions.is_empty()
     }
 }

@@ -11,7 +11,7 @@ use raftbank_logs::{CauseKind, Health};
 const LONG_OUTAGE_US: u64 = 11 * SECOND_US;
 
 /// Describes each missing fact.
-pub fn find(claims: &Claims, incident: Incident, truth: &Truth) -> Vec<String> {
+pub(super) fn find(claims: &Claims, incident: Incident, truth: &Truth) -> Vec<String> {
     let mut missing = Vec::new();
     let mut require = |is_there: bool, fact: String| missing.extend((!is_there).then_some(fact));
 

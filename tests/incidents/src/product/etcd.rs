@@ -12,7 +12,7 @@ const STATUS: &str = "/v3/maintenance/status";
 const LAST_WITH_TEXT_LOGS: (u32, u32) = (3, 4);
 
 /// etcd with these additional flags.
-pub struct Etcd(pub &'static [&'static str]);
+pub(super) struct Etcd(pub &'static [&'static str]);
 
 impl Driver for Etcd {
     fn command(&self, node: &Node, members: &[Node], is_new_cluster: bool) -> Result<Command> {
@@ -76,7 +76,7 @@ fn etcd() -> Command {
 }
 
 /// Fails if the etcd on PATH logs JSON by default, which would leave text logs untested.
-pub fn require_text_logs() -> Result<()> {
+pub(super) fn require_text_logs() -> Result<()> {
     let output = etcd().arg("--version").output();
     let output = output.map_err(|error| Error::Start("etcd".to_owned(), error))?;
     check_version(&String::from_utf8_lossy(&output.stdout))

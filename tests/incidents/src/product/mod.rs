@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Product {
+pub(crate) enum Product {
     /// etcd with JSON logs and pre-vote.
     Etcd,
     /// etcd without pre-vote, and with its default logger, which up to 3.4 prints text.
@@ -26,7 +26,7 @@ pub enum Product {
 }
 
 impl Product {
-    pub fn driver(self) -> Arc<dyn Driver> {
+    pub(crate) fn driver(self) -> Arc<dyn Driver> {
         match self {
             Self::Etcd => Arc::new(etcd::Etcd(&["--logger=zap", "--pre-vote=true"])),
             Self::EtcdText => Arc::new(etcd::Etcd(&["--pre-vote=false"])),
@@ -36,14 +36,14 @@ impl Product {
     }
 
     /// Checks that the version on PATH writes the kind of log that this product stands for.
-    pub fn check_version(self) -> Result<()> {
+    pub(crate) fn check_version(self) -> Result<()> {
         if self == Self::EtcdText { etcd::require_text_logs() } else { Ok(()) }
     }
 }
 
 /// A server's own report of its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Status {
+pub(crate) struct Status {
     pub is_leader: bool,
     pub knows_leader: bool,
     pub term: Option<u64>,
@@ -52,7 +52,7 @@ pub struct Status {
 }
 
 /// The operations on a product's servers. One that returns `None` has failed, and can be retried.
-pub trait Driver: Send + Sync {
+pub(crate) trait Driver: Send + Sync {
     /// Writes the node's configuration and returns the command that starts it.
     fn command(&self, node: &Node, members: &[Node], is_new_cluster: bool) -> Result<Command>;
 

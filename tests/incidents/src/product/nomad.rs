@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::fs;
 use std::process::Command;
 
-pub struct Nomad;
+pub(super) struct Nomad;
 
 impl Driver for Nomad {
     fn command(&self, node: &Node, members: &[Node], _: bool) -> Result<Command> {

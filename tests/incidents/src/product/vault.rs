@@ -16,7 +16,7 @@ use std::time::Duration;
 const INIT_TIMEOUT: Duration = Duration::from_secs(90);
 
 #[derive(Default)]
-pub struct Vault {
+pub(super) struct Vault {
     unseal_key: OnceLock<Value>,
 }
 

@@ -31,7 +31,7 @@ const STALL_LIMIT: &str = "30";
 const RENAME_LIMIT: u32 = 30;
 
 #[derive(Debug, thiserror::Error)]
-pub enum DownloadError {
+pub(super) enum DownloadError {
     #[error(transparent)]
     Task(#[from] TaskError),
     #[error("nothing was downloaded. To allow it, repeat the command with --yes")]
@@ -51,7 +51,7 @@ pub enum DownloadError {
 }
 
 /// Offers to download a driver, and also a browser with its libraries if there is none.
-pub fn offer(consent: Consent) -> Result<(), DownloadError> {
+pub(super) fn offer(consent: Consent) -> Result<(), DownloadError> {
     offer_from(env::var("RAFTBANK_CHROME_MIRROR").as_deref().unwrap_or(SITE), consent)
 }
 

@@ -1,7 +1,7 @@
 //! The list of bugs that `cargo xtask planted` inserts into a copy of the engine.
 
 /// A bug: a text replacement at one place in the sources.
-pub struct Bug {
+pub(super) struct Bug {
     pub name: &'static str,
     /// The kind of swarm run that should find it.
     pub mode: Mode,
@@ -15,7 +15,7 @@ pub struct Bug {
 }
 
 #[derive(Clone, Copy)]
-pub enum Mode {
+pub(super) enum Mode {
     /// As `raftbank swarm`.
     Plain,
     /// As `raftbank swarm --signatures`.
@@ -28,7 +28,7 @@ pub enum Mode {
 }
 
 impl Mode {
-    pub fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Self::Plain => "plain",
             Self::Signed => "signed",
@@ -37,7 +37,7 @@ impl Mode {
     }
 }
 
-pub const BUGS: &[Bug] = &[
+pub(super) const BUGS: &[Bug] = &[
     // Checks of certificates.
     Bug {
         name: "commit-signatures-unchecked",

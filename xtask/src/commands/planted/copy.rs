@@ -42,7 +42,7 @@ const EFFORT: &str = "tests/effort";
 const DRIVER: &str = "src/commands/planted/driver.rs";
 
 /// Copies the engine of the checkout `sources` to `folder`, and plants all bugs there.
-pub fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
+pub(super) fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
     let crates = folder.join("crates");
     remove(&crates)?;
     for name in CRATES {

@@ -10,7 +10,7 @@ use crate::test_counts::TestCounts;
 use std::path::Path;
 
 /// A test of a copied crate that must pass without a bug, and fail with it.
-pub struct DirectedTest {
+pub(super) struct DirectedTest {
     pub bug: &'static str,
     /// The arguments that make cargo select the test program.
     target: &'static [&'static str],
@@ -22,7 +22,7 @@ const BANK: &[&str] = &["--package", "raftbank-bank", "--lib"];
 const ENGINE: &[&str] = &["--package", "raftbank-engine", "--lib"];
 const RAFT_CORE: &[&str] = &["--package", "raftbank-raft", "--test", "raft_core"];
 
-pub const DIRECTED_TESTS: &[DirectedTest] = &[
+pub(super) const DIRECTED_TESTS: &[DirectedTest] = &[
     DirectedTest {
         bug: "parent-hash-unchecked",
         target: BANK,
@@ -62,7 +62,7 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
 
 impl DirectedTest {
     /// Runs the test in the planted copy, first without its bug and then with it.
-    pub fn verify(&self, build_env: &BuildEnv, copy: &Path) -> Result<(), PlantedError> {
+    pub(super) fn verify(&self, build_env: &BuildEnv, copy: &Path) -> Result<(), PlantedError> {
         let Self { bug, name: test, .. } = *self;
         if self.run(build_env, copy, CONTROL)? != (TestCounts { passed: 1, failed: 0 }) {
             return Err(PlantedError::BrokenTest { test });

@@ -12,7 +12,7 @@ const TEST: &str =
     "tests::swarm::the_invariants_hold_under_faults_and_everything_settles_after_healing";
 
 /// Prints the first failing seed of each bug. Each must violate the invariant that it names.
-pub fn measure(
+pub(super) fn measure(
     build_env: &BuildEnv,
     copy: &Path,
     options: &PlantedOptions,

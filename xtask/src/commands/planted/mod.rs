@@ -39,7 +39,7 @@ const CONTROL: &str = "none";
 const SEED_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[derive(Debug, thiserror::Error)]
-pub enum PlantedError {
+pub(super) enum PlantedError {
     #[error("the text that '{bug}' replaces occurs {count} times in {file}, and must occur once")]
     Stale { bug: &'static str, file: &'static str, count: usize },
     #[error(transparent)]
@@ -96,7 +96,7 @@ enum Outcome {
 }
 
 /// The values of `--only`.
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub(super) fn names() -> impl Iterator<Item = &'static str> {
     std::iter::once(CONTROL).chain(all_bugs().map(|bug| bug.name))
 }
 
@@ -105,7 +105,7 @@ fn all_bugs() -> impl Iterator<Item = &'static Bug> {
 }
 
 /// Prints a table of each search's results, and one of the directed tests.
-pub fn planted(build_env: &BuildEnv, options: &PlantedOptions) -> Result<(), PlantedError> {
+pub(super) fn planted(build_env: &BuildEnv, options: &PlantedOptions) -> Result<(), PlantedError> {
     let folder = build_env.target.join("planted");
     copy::plant(options.sources.as_ref().unwrap_or(&build_env.root), &folder)?;
     if !options.directed {

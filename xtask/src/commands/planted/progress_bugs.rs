@@ -2,7 +2,7 @@
 
 use super::bugs::{Bug, Mode};
 
-pub const PROGRESS_BUGS: &[Bug] = &[
+pub(super) const PROGRESS_BUGS: &[Bug] = &[
     // A follower restarts with part of a snapshot. Its leader never resends the first chunks.
     Bug {
         name: "snapshot-offset-never-goes-back",

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 /// Builds the command for a test. `target` makes cargo select the test program.
-pub fn command(
+pub(super) fn command(
     build_env: &BuildEnv,
     copy: &Path,
     target: &[&str],
@@ -25,7 +25,7 @@ pub fn command(
 }
 
 /// Runs the command, and returns what the test printed.
-pub fn output(command: &mut Command) -> Result<String, PlantedError> {
+pub(super) fn output(command: &mut Command) -> Result<String, PlantedError> {
     let output = command.output().map_err(|error| cannot_start(command, error))?;
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }

@@ -16,21 +16,21 @@ use crate::tools::{Need, WASM};
 use std::process::Command;
 
 /// The test that pays Bob from the diagram.
-pub const PAYMENT: &str = "a_payment_is_made_from_the_diagram";
+pub(super) const PAYMENT: &str = "a_payment_is_made_from_the_diagram";
 
 /// The folder of the local page.
 const LOCAL_PAGE: &str = "local";
 
-pub fn harness(context: &mut Context) -> Result<()> {
+pub(super) fn harness(context: &mut Context) -> Result<()> {
     programs::command(&context.build_env, "--test", "e2e").map(drop)
 }
 
-pub fn local_page(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn local_page(Context { build_env, .. }: &mut Context) -> Result<()> {
     let folder = build_env.work(LOCAL_PAGE);
     page::build(build_env, page::LOCAL, Extent::BankOnly, &folder)
 }
 
-pub fn mission(context: &mut Context) -> Result<()> {
+pub(super) fn mission(context: &mut Context) -> Result<()> {
     let browser = Browser::preferred()?;
     print_versions(&context.build_env, browser)?;
     let mut tests = e2e(context, browser, "")?;
@@ -40,12 +40,12 @@ pub fn mission(context: &mut Context) -> Result<()> {
 }
 
 /// Runs all of a browser's tests on the published page.
-pub fn published(context: &mut Context, browser: Browser) -> Result<()> {
+pub(super) fn published(context: &mut Context, browser: Browser) -> Result<()> {
     print_versions(&context.build_env, browser)?;
     run_counting(&mut e2e(context, browser, "")?, &mut context.test_counts)
 }
 
-pub fn updates(context: &mut Context) -> Result<()> {
+pub(super) fn updates(context: &mut Context) -> Result<()> {
     let mut tests = e2e(context, Browser::Chromium, "")?;
     tests
         .arg("--ignored")
@@ -53,7 +53,7 @@ pub fn updates(context: &mut Context) -> Result<()> {
     run_counting(&mut tests, &mut context.test_counts)
 }
 
-pub fn wasm_tests(context: &mut Context) -> Result<()> {
+pub(super) fn wasm_tests(context: &mut Context) -> Result<()> {
     let mut cargo = context.build_env.cargo();
     // With the page's profile and features, the tests reuse its build.
     cargo.args(["test", "--target", WASM, "--profile", page::LOCAL, "--test", "web"]);
@@ -67,7 +67,7 @@ pub fn wasm_tests(context: &mut Context) -> Result<()> {
     run_counting(&mut cargo, &mut context.test_counts)
 }
 
-pub fn trunk(context: &mut Context) -> Result<()> {
+pub(super) fn trunk(context: &mut Context) -> Result<()> {
     let mut trunk = trunk_serve(&context.build_env)?;
     trunk.arg("--dist").arg(context.build_env.work("trunk"));
     let (server, address) = Server::start(&mut trunk)?;
@@ -79,7 +79,7 @@ pub fn trunk(context: &mut Context) -> Result<()> {
 }
 
 /// Tests the program in the archive of `cargo xtask dist`.
-pub fn program(context: &mut Context) -> Result<()> {
+pub(super) fn program(context: &mut Context) -> Result<()> {
     let folder = temporary_folder()?;
     let program = Release::of(&context.build_env, None)?.unpack(folder.path())?;
     for test in [
@@ -97,7 +97,12 @@ pub fn program(context: &mut Context) -> Result<()> {
 }
 
 /// Runs one end-to-end test on the page that is served at an address.
-pub fn run_at(context: &mut Context, browser: Browser, test: &str, address: &str) -> Result<()> {
+pub(super) fn run_at(
+    context: &mut Context,
+    browser: Browser,
+    test: &str,
+    address: &str,
+) -> Result<()> {
     let mut tests = e2e(context, browser, test)?;
     run_counting(tests.arg("--exact").env("RAFTBANK_ADDRESS", address), &mut context.test_counts)
 }

@@ -9,8 +9,8 @@ use crate::files::{empty, write};
 use crate::tools::{NPM, WASM};
 use std::process::Command;
 
-pub const WINDOWS: &str = "x86_64-pc-windows-gnu";
-pub const MACOS: &str = "aarch64-apple-darwin";
+pub(super) const WINDOWS: &str = "x86_64-pc-windows-gnu";
+pub(super) const MACOS: &str = "aarch64-apple-darwin";
 
 /// The generator of the page's JavaScript glue, which is outside the workspace.
 const BINDGEN_MANIFEST: &str = "xtask/bindgen/Cargo.toml";
@@ -19,20 +19,20 @@ const BINDGEN_MANIFEST: &str = "xtask/bindgen/Cargo.toml";
 /// `--all-targets` would skip the program `pictures` without its feature.
 const WORKSPACE: [&str; 3] = ["--workspace", "--features", "e2e/pictures"];
 
-pub fn fmt(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn fmt(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))?;
     run(build_env.cargo().args(["fmt", "--check", "--manifest-path", BINDGEN_MANIFEST]))
 }
 
-pub fn scripts(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn scripts(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.command(NPM).args(["run", "--silent", "check"]))
 }
 
-pub fn shell(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn shell(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.command("shellcheck").arg("src/bin/raftbank/commands/completions/files.bash"))
 }
 
-pub fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
     deny_warnings(lint(build_env).args(WORKSPACE).arg("--all-targets"))?;
     // Naming a test keeps the features of the first command, so only the program is read again.
     let mut with_page = lint(build_env);
@@ -41,14 +41,14 @@ pub fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
     deny_warnings(&mut with_page)
 }
 
-pub fn clippy_glue(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn clippy_glue(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = lint(build_env);
     cargo.args(["--manifest-path", BINDGEN_MANIFEST, "--target-dir"]).arg(&build_env.target);
     deny_warnings(&mut cargo)?;
     deny_warnings(lint(build_env).args(["--package", "xtask", "--no-default-features"]))
 }
 
-pub fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = lint(build_env);
     cargo.args(["--target", WASM, "--lib", "--bins"]).env_remove("RUSTFLAGS");
     for package in ["raftbank", "raftbank-page", "raftbank-ui", "raftbank-tools", "web"] {
@@ -58,7 +58,7 @@ pub fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
     deny_warnings(cargo.args(["--features", "ui", "--test", "web", "--test", "ui_paths"]))
 }
 
-pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = lint(build_env);
     cargo.args(["--target", WINDOWS, "--all-targets"]);
     // The other crates touch no system. Clippy reads them as dependencies, without their unit tests.
@@ -71,7 +71,7 @@ pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
     deny_warnings(&mut cargo)
 }
 
-pub fn macos(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn macos(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = build_env.cargo();
     cargo.args(["check", "--quiet", "--target", MACOS]);
     cargo.args(["--package", "raftbank", "--package", "xtask"]);
@@ -79,7 +79,7 @@ pub fn macos(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(&mut cargo)
 }
 
-pub fn docs(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn docs(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = build_env.cargo();
     cargo.args(["doc", "--quiet", "--no-deps", "--document-private-items"]).args(WORKSPACE);
     // Naming an example adds the features that the tests ask for.

@@ -10,7 +10,7 @@ mod native;
 mod newcomer;
 mod outcome;
 mod plan;
-pub mod steps;
+pub(super) mod steps;
 #[cfg(unix)]
 mod undeclared;
 
@@ -29,10 +29,10 @@ use std::path::PathBuf;
 use std::time::Instant;
 use steps::Step;
 
-pub use newcomer::weigh;
+pub(super) use newcomer::weigh;
 
 /// All that one step may use.
-pub struct Context {
+pub(super) struct Context {
     build_env: BuildEnv,
     needs: &'static [Need],
     /// The earlier steps whose results this one has declared.
@@ -78,7 +78,7 @@ impl Toolbox {
     }
 }
 
-pub fn test(build_env: BuildEnv, options: &TestOptions) -> Result<()> {
+pub(super) fn test(build_env: BuildEnv, options: &TestOptions) -> Result<()> {
     let has_wasm = has_target(&build_env, WASM);
     if options.quick && !has_wasm {
         println!("The page's components are not checked without `rustup target add {WASM}`.");

@@ -31,16 +31,16 @@ const EXHAUSTIVE: &str = "_exhaustively";
 
 const FULL_SIZE: (&str, &str) = ("RAFTBANK_EFFORT", "full");
 
-pub fn tests(context: &mut Context) -> Result<()> {
+pub(super) fn tests(context: &mut Context) -> Result<()> {
     run_counting(&mut native_tests(context), &mut context.test_counts)
 }
 
 /// Runs the ignored tests, which are slow or need other programs.
-pub fn slow_tests(context: &mut Context) -> Result<()> {
+pub(super) fn slow_tests(context: &mut Context) -> Result<()> {
     run_counting(native_tests(context).arg("--ignored"), &mut context.test_counts)
 }
 
-pub fn enumerations(context: &mut Context) -> Result<()> {
+pub(super) fn enumerations(context: &mut Context) -> Result<()> {
     let mut cargo = native_tests(context);
     run_counting(cargo.arg(EXHAUSTIVE).envs([FULL_SIZE]), &mut context.test_counts)?;
     if context.test_counts.passed == 0 {
@@ -49,30 +49,30 @@ pub fn enumerations(context: &mut Context) -> Result<()> {
     Ok(())
 }
 
-pub fn full_size(context: &mut Context) -> Result<()> {
+pub(super) fn full_size(context: &mut Context) -> Result<()> {
     let mut cargo = native_tests(context);
     run_counting(cargo.args(["--skip", EXHAUSTIVE]).envs([FULL_SIZE]), &mut context.test_counts)
 }
 
-pub fn tester(context: &mut Context) -> Result<()> {
+pub(super) fn tester(context: &mut Context) -> Result<()> {
     run_counting(&mut tester_tests(context), &mut context.test_counts)
 }
 
-pub fn tester_with_nodes(context: &mut Context) -> Result<()> {
+pub(super) fn tester_with_nodes(context: &mut Context) -> Result<()> {
     run_counting(tester_tests(context).arg("--ignored"), &mut context.test_counts)
 }
 
-pub fn doctests(context: &mut Context) -> Result<()> {
+pub(super) fn doctests(context: &mut Context) -> Result<()> {
     run_counting(&mut cargo_test(context, &["--doc"]), &mut context.test_counts)
 }
 
-pub fn long_tests(context: &mut Context) -> Result<()> {
+pub(super) fn long_tests(context: &mut Context) -> Result<()> {
     let mut cargo = cargo_test(context, &["--tests"]);
     run_counting(cargo.arg("--ignored").args(LONG_TESTS), &mut context.test_counts)
 }
 
 /// Runs the native tests with other cases for their properties.
-pub fn new_cases(context: &mut Context) -> Result<()> {
+pub(super) fn new_cases(context: &mut Context) -> Result<()> {
     let seed = env::var("RAFTBANK_CASES_SEED").unwrap_or_else(|_| new_seed().to_string());
     println!("To repeat these cases: RAFTBANK_CASES_SEED={seed} cargo xtask test --only new-cases");
     run_counting(native_tests(context).env("PROPTEST_RNG_SEED", seed), &mut context.test_counts)
@@ -101,15 +101,15 @@ fn skipping<'a>(names: &'a [&str]) -> impl Iterator<Item = &'a str> {
     names.iter().flat_map(|name| ["--skip", name])
 }
 
-pub fn swarm(context: &mut Context) -> Result<()> {
+pub(super) fn swarm(context: &mut Context) -> Result<()> {
     run_swarm(context, "0..200")
 }
 
-pub fn more_seeds(context: &mut Context) -> Result<()> {
+pub(super) fn more_seeds(context: &mut Context) -> Result<()> {
     run_swarm(context, "200..500")
 }
 
-pub fn new_seeds(context: &mut Context) -> Result<()> {
+pub(super) fn new_seeds(context: &mut Context) -> Result<()> {
     let first = new_seed();
     run_swarm(context, &format!("{first}..{}", first + 10_000))
 }
@@ -121,11 +121,11 @@ fn run_swarm(context: &Context, default_seeds: &str) -> Result<()> {
     run_plain_and_signed(context, &["swarm", "--seeds", &seeds])
 }
 
-pub fn deep(context: &mut Context) -> Result<()> {
+pub(super) fn deep(context: &mut Context) -> Result<()> {
     run_plain_and_signed(context, &["swarm", "--deep", "400000", "--seeds", "0..2"])
 }
 
-pub fn new_deep(context: &mut Context) -> Result<()> {
+pub(super) fn new_deep(context: &mut Context) -> Result<()> {
     let first = new_seed();
     let seeds = format!("{first}..{}", first + 2);
     run_plain_and_signed(context, &["swarm", "--deep", "15000000", "--seeds", &seeds])
@@ -143,12 +143,12 @@ fn new_seed() -> u64 {
     SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs()
 }
 
-pub fn planted(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn planted(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.cargo().args(["xtask", "planted"]))
 }
 
 #[cfg(unix)]
-pub fn reference(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn reference(Context { build_env, .. }: &mut Context) -> Result<()> {
     let node = programs::command(build_env, "--example", "reference")?;
     for mode in [["--lockstep", "--seeds=0..100"], ["--time-limit=3", "--rate=20"]] {
         let mut raftbank = programs::command(build_env, "--bin", "raftbank")?;
@@ -160,7 +160,7 @@ pub fn reference(Context { build_env, .. }: &mut Context) -> Result<()> {
 
 /// Grades the recorded incidents, and stages one, to show that staging still works.
 #[cfg(target_os = "linux")]
-pub fn incidents(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn incidents(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut recorded = programs::command(build_env, "--bin", "incidents")?;
     recorded.args(["--recorded", "--archive", "tests/incidents/etcd.tar.gz", "--min-right", "40"]);
     run(&mut recorded)?;
@@ -168,7 +168,7 @@ pub fn incidents(Context { build_env, .. }: &mut Context) -> Result<()> {
 }
 
 #[cfg(target_os = "linux")]
-pub fn clusters(context: &mut Context) -> Result<()> {
+pub(super) fn clusters(context: &mut Context) -> Result<()> {
     run(&mut staging(&context.build_env)?)
 }
 

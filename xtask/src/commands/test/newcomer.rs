@@ -23,29 +23,29 @@ use tempfile::TempDir;
 /// has a `raftbank-bindgen` that cannot bind the published page.
 const OLD_RELEASE: &str = "46b5c647e456ab826dd73c9783970494953d8365";
 
-pub fn serve(context: &mut Context) -> Result<()> {
+pub(super) fn serve(context: &mut Context) -> Result<()> {
     let machine = Machine::new(&context.build_env)?;
     let (_server, address) = Server::start(machine.cargo().arg("xtask").args(SERVE))?;
     browsers::run_at(context, Browser::preferred()?, browsers::PAYMENT, &address)
 }
 
-pub fn build(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn build(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(Machine::new(build_env)?.cargo().args(["xtask", "build"]).arg(build_env.dist()))?;
     check_for_home_folder(&build_env.dist())
 }
 
-pub fn build_with_old_cache(context: &mut Context) -> Result<()> {
+pub(super) fn build_with_old_cache(context: &mut Context) -> Result<()> {
     let machine = Machine::new(&context.build_env)?;
     let cache = context.result_of("old-release", old_page()?.with_file_name("cache"));
     copy_folder(&cache, &machine.cache())?;
     run(machine.cargo().args(["xtask", "build"]).arg(machine.folder.path().join("site")))
 }
 
-pub fn dist(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn dist(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(Machine::new(build_env)?.cargo().args(["xtask", "dist", "--check"]))
 }
 
-pub fn install(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn install(Context { build_env, .. }: &mut Context) -> Result<()> {
     let machine = Machine::new(build_env)?;
     let root = machine.folder.path().join("installed");
     let mut install = machine.cargo();
@@ -56,7 +56,7 @@ pub fn install(Context { build_env, .. }: &mut Context) -> Result<()> {
 }
 
 /// Builds the page of [`OLD_RELEASE`] with that release's own commands, once for each user.
-pub fn old_release(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub(super) fn old_release(Context { build_env, .. }: &mut Context) -> Result<()> {
     let page = old_page()?;
     if page.is_dir() {
         return Ok(());
@@ -74,12 +74,12 @@ pub fn old_release(Context { build_env, .. }: &mut Context) -> Result<()> {
 }
 
 /// Returns the folder in which [`old_release`] keeps its page.
-pub fn old_page() -> Result<PathBuf> {
+pub(super) fn old_page() -> Result<PathBuf> {
     Ok(history::cache_of(OLD_RELEASE)?.join("page"))
 }
 
 /// Prints the size of each file of the published page, and fails if a first visit is too large.
-pub fn weigh(build_env: &BuildEnv, page: &Path) -> Result<()> {
+pub(crate) fn weigh(build_env: &BuildEnv, page: &Path) -> Result<()> {
     run(build_env.command("node").arg("xtask/weigh.mjs").arg(page))
 }
 

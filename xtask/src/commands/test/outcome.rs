@@ -6,7 +6,7 @@ use std::fmt;
 
 /// The end of one step.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub(super) enum Outcome {
     Passed,
     Failed(String),
     /// The step needs the result of this earlier step, which has none.
@@ -18,7 +18,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    pub fn of(result: Result<()>) -> Self {
+    pub(super) fn of(result: Result<()>) -> Self {
         match result {
             Ok(()) => Self::Passed,
             Err(TaskError::MissingPrograms(advice)) => Self::MissingPrograms(advice),
@@ -29,7 +29,7 @@ impl Outcome {
     }
 
     /// Returns the outcome of a step that needs this one, which is called `name`, unless it can run.
-    pub fn of_dependent(&self, name: &'static str) -> Option<Self> {
+    pub(super) fn of_dependent(&self, name: &'static str) -> Option<Self> {
         match self {
             Self::Passed => None,
             Self::NoHistory => Some(Self::NoHistory),
@@ -38,12 +38,12 @@ impl Outcome {
     }
 
     /// Whether the command fails. A missing history is the one thing that the user cannot mend.
-    pub fn is_failure(&self) -> bool {
+    pub(super) fn is_failure(&self) -> bool {
         !matches!(self, Self::Passed | Self::NoHistory)
     }
 
     /// Returns the advice on the programs that the step lacked.
-    pub fn missing_programs(&self) -> &[&'static str] {
+    pub(super) fn missing_programs(&self) -> &[&'static str] {
         if let Self::MissingPrograms(advice) = self { advice } else { &[] }
     }
 }

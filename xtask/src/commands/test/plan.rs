@@ -11,13 +11,13 @@ const QUICK: [&str; 4] = ["fmt", "clippy", "native", "tester"];
 const QUICK_WITH_WASM: &str = "clippy-wasm";
 
 /// The steps of one test command, in the order in which they run.
-pub struct Plan {
+pub(super) struct Plan {
     pub steps: Vec<&'static Step>,
 }
 
 impl Plan {
     /// Chooses the steps. `has_wasm` says whether the page's target is installed.
-    pub fn of(options: &TestOptions, has_wasm: bool) -> Self {
+    pub(super) fn of(options: &TestOptions, has_wasm: bool) -> Self {
         let is_chosen = |step: &Step| match step.tier {
             _ if options.quick => {
                 QUICK.contains(&step.name) || has_wasm && step.name == QUICK_WITH_WASM
@@ -40,7 +40,7 @@ impl Plan {
     }
 
     /// Returns the prerequisites of all steps.
-    pub fn needs(&self) -> Vec<Need> {
+    pub(super) fn needs(&self) -> Vec<Need> {
         self.steps.iter().flat_map(|step| step.needs).copied().collect()
     }
 }

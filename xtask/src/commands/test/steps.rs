@@ -11,7 +11,7 @@ use Tier::{All, Default, Explore, Lints, Release};
 
 /// The command that runs a step.
 #[derive(Clone, Copy)]
-pub enum Tier {
+pub(crate) enum Tier {
     /// `--lints`, and `--all`: the checks that run no code. A later Rust may fail them.
     Lints,
     /// The plain command, and `--all`. It needs Rust and one browser, and passes on any later Rust.
@@ -25,7 +25,7 @@ pub enum Tier {
 }
 
 /// One check of the test command.
-pub struct Step {
+pub(crate) struct Step {
     /// The name that `--only` takes.
     pub name: &'static str,
     /// A short description.
@@ -38,7 +38,7 @@ pub struct Step {
 }
 
 impl Step {
-    pub const fn new(
+    pub(crate) const fn new(
         tier: Tier,
         name: &'static str,
         about: &'static str,
@@ -47,18 +47,18 @@ impl Step {
         Self { name, about, tier, after: &[], needs: &[], run }
     }
 
-    pub const fn after(self, after: &'static [&'static str]) -> Self {
+    pub(crate) const fn after(self, after: &'static [&'static str]) -> Self {
         Self { after, ..self }
     }
 
-    pub const fn with(self, needs: &'static [Need]) -> Self {
+    pub(crate) const fn with(self, needs: &'static [Need]) -> Self {
         Self { needs, ..self }
     }
 }
 
 /// All steps, in the order in which they run: the cheap ones first.
 #[rustfmt::skip]
-pub const STEPS: &[Step] = &[
+pub(crate) const STEPS: &[Step] = &[
     Step::new(Lints, "fmt", "the formatting is rustfmt's", lints::fmt).with(&[Components]),
     Step::new(Lints, "scripts", "the page's JavaScript passes ESLint and TypeScript", lints::scripts).with(&[Npm]),
     Step::new(Lints, "shell", "our part of Bash's completions passes ShellCheck", lints::shell).with(&[Need::ShellCheck]),

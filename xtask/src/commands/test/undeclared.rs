@@ -25,7 +25,7 @@ const PROGRAMS: [(&[&str], &[Need]); 10] = [
 ];
 
 /// Returns an environment without the programs that none of a step's `needs` provides.
-pub fn hide(mut build_env: BuildEnv, step: &str, needs: &[Need]) -> Result<BuildEnv> {
+pub(super) fn hide(mut build_env: BuildEnv, step: &str, needs: &[Need]) -> Result<BuildEnv> {
     let folder = build_env.work("undeclared").join(step);
     empty(&folder)?;
     for (programs, providers) in PROGRAMS {

@@ -10,34 +10,40 @@ use crate::sign::{
 use std::sync::Arc;
 
 /// A bank of three servers, with access to all their private keys.
-pub struct Fixture(pub Arc<Bank>);
+pub(super) struct Fixture(pub Arc<Bank>);
 
-pub fn server(number: u8) -> ServerId {
+pub(super) fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server")
 }
 
-pub fn opening() -> Ledger {
+pub(super) fn opening() -> Ledger {
     Ledger::open(&AccountId::first(3).map(|account| (account, 100)).collect()).expect("a bank")
 }
 
-pub fn alice(seq: u64) -> RequestId {
+pub(super) fn alice(seq: u64) -> RequestId {
     RequestId { client: ClientId::new(1).expect("Alice"), seq }
 }
 
 impl Fixture {
-    pub fn new() -> Self {
+    pub(super) fn new() -> Self {
         let keys = Keyring::new(1);
         let members = Membership::of(ServerId::first(3));
         let genesis = genesis_with_keys(&opening(), &keys, &members);
         Self(Arc::new(Bank { genesis, keys, members }))
     }
 
-    pub fn sign(&self, owner: Endpoint, text: Text) -> Signature {
+    pub(super) fn sign(&self, owner: Endpoint, text: Text) -> Signature {
         Signer::new(1, owner, self.0.genesis.hash()).sign(&text)
     }
 
     /// Builds the block after `parent` in which Alice's request `seq` pays Bob `amount`.
-    pub fn block(&self, parent: &Block, (term, leader): (u64, u8), seq: u64, amount: u64) -> Block {
+    pub(super) fn block(
+        &self,
+        parent: &Block,
+        (term, leader): (u64, u8),
+        seq: u64,
+        amount: u64,
+    ) -> Block {
         let to = AccountId::new(2).expect("Bob");
         let payment = Transaction { id: alice(seq), lowest_unanswered: 1, to, amount };
         let block = Candidate::build(parent, Term(term), 0, &opening(), [payment]).into_block(0);
@@ -50,7 +56,12 @@ impl Fixture {
 
     /// Builds a block by S3 that changes the membership, with a certificate for the change
     /// `before`.
-    pub fn change(&self, parent: &Block, members: &Membership, before: Option<&Block>) -> Block {
+    pub(super) fn change(
+        &self,
+        parent: &Block,
+        members: &Membership,
+        before: Option<&Block>,
+    ) -> Block {
         let candidate = Candidate::build(parent, Term(1), 0, &opening(), []);
         let block = candidate.with_membership(Some(members.clone())).into_block(0);
         let block = self.signed(block, 3, Vec::new());
@@ -58,14 +69,14 @@ impl Fixture {
         with(&block, |proof| proof.change = change)
     }
 
-    pub fn signed(&self, block: Block, leader: u8, transfers: Vec<Signature>) -> Block {
+    pub(super) fn signed(&self, block: Block, leader: u8, transfers: Vec<Signature>) -> Block {
         let leader = server(leader);
         let signature = self.sign(Endpoint::Server(leader), Text::Block(block.id()));
         block.with_proof(BlockProof { leader, signature, election: None, change: None, transfers })
     }
 
     /// Makes `block` the first of its term by attaching the votes of `voters`.
-    pub fn opens(&self, block: &Block, parent: &Block, voters: [u8; 2]) -> Block {
+    pub(super) fn opens(&self, block: &Block, parent: &Block, voters: [u8; 2]) -> Block {
         let term = block.term();
         let candidate = block.proof().expect("it is signed").leader;
         let last = parent.id();
@@ -79,7 +90,7 @@ impl Fixture {
         with(block, |proof| proof.election = Some(election.into()))
     }
 
-    pub fn commit(&self, answers: &[(u8, &Block)]) -> Arc<CommitCertificate> {
+    pub(super) fn commit(&self, answers: &[(u8, &Block)]) -> Arc<CommitCertificate> {
         let answer = |(number, block): &(u8, &Block)| {
             let signature = self.sign(Endpoint::Server(server(*number)), Text::Answer(block.id()));
             (server(*number), Answer { height: block.height(), hash: block.hash(), signature })
@@ -89,7 +100,7 @@ impl Fixture {
     }
 
     /// Builds an excerpt of genesis and these blocks.
-    pub fn excerpt(&self, blocks: &[&Block], commit: Arc<CommitCertificate>) -> Excerpt {
+    pub(super) fn excerpt(&self, blocks: &[&Block], commit: Arc<CommitCertificate>) -> Excerpt {
         let blocks = [&self.0.genesis].into_iter().chain(blocks.iter().copied()).cloned();
         Excerpt {
             bank: self.0.clone(),
@@ -102,7 +113,7 @@ impl Fixture {
     }
 
     /// Builds a chain of three blocks by S3 in term 1, and one by S1 in term 2.
-    pub fn two_terms(&self) -> Excerpt {
+    pub(super) fn two_terms(&self) -> Excerpt {
         let genesis = &self.0.genesis;
         let first = self.opens(&self.block(genesis, (1, 3), 1, 5), genesis, [2, 3]);
         let second = self.block(&first, (1, 3), 2, 6);
@@ -112,14 +123,14 @@ impl Fixture {
     }
 }
 
-pub fn with(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
+pub(super) fn with(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
     let mut proof = block.proof().expect("it is signed").clone();
     change(&mut proof);
     block.with_proof(proof)
 }
 
 /// Extracts and verifies the receipt for Alice's request `seq`.
-pub fn receipt(chain: &Excerpt, seq: u64) -> Result<Excerpt, String> {
+pub(super) fn receipt(chain: &Excerpt, seq: u64) -> Result<Excerpt, String> {
     let receipt = chain.receipt(alice(seq))?;
     receipt.verify_receipt()?;
     Ok(receipt)

@@ -33,17 +33,17 @@ use std::sync::Arc;
 pub(super) struct Certificates(Map<Index, Arc<CommitCertificate>>);
 
 impl Certificates {
-    pub fn recover(disk: &Recovered) -> Self {
+    pub(super) fn recover(disk: &Recovered) -> Self {
         let stored = disk.certificate.iter().cloned().map(Arc::new);
         Self(stored.map(|certificate| (disk.hard_state.commit, certificate)).collect())
     }
 
-    pub fn newest(&self) -> Option<&Arc<CommitCertificate>> {
+    pub(super) fn newest(&self) -> Option<&Arc<CommitCertificate>> {
         self.0.values().next_back()
     }
 
     /// Returns the certificate that can be checked with this block alone, if there is one.
-    pub fn of_block(&self, block: BlockId) -> Option<&Arc<CommitCertificate>> {
+    pub(super) fn of_block(&self, block: BlockId) -> Option<&Arc<CommitCertificate>> {
         self.0.values().find(|certificate| is_for_block(certificate, block))
     }
 

@@ -26,13 +26,13 @@ const EFFECTS: [&str; 4] = ["answer_client", "apply", "send_append_entries", "se
 const ANSWERING: [&str; 4] =
     ["initial_state", "persistent", "on_request_vote", "on_append_entries"];
 
-pub struct Outline {
+pub(super) struct Outline {
     /// The functions, in the order of the text.
     pub functions: Vec<Function>,
 }
 
 #[derive(Default)]
-pub struct Function {
+pub(super) struct Function {
     pub name: String,
     /// The tokens from its `{` to its `}`.
     pub body: Range<usize>,
@@ -65,7 +65,7 @@ pub struct Function {
     pub is_result_used: bool,
 }
 
-pub struct Variable {
+pub(super) struct Variable {
     pub name: String,
     pub at: usize,
     pub source: Source,
@@ -78,7 +78,7 @@ pub struct Variable {
     pub hides_outer: bool,
 }
 
-pub enum Source {
+pub(super) enum Source {
     Parameter,
     Let(Origin),
     /// An element of this value, in a `for` loop.
@@ -87,7 +87,7 @@ pub enum Source {
 
 /// Where the value of an expression comes from, such as `this.log[index].term`.
 #[derive(Clone)]
-pub struct Origin {
+pub(super) struct Origin {
     pub root: Root,
     /// The fields that follow. `None` is an index.
     pub steps: Vec<Option<String>>,
@@ -95,7 +95,7 @@ pub struct Origin {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Root {
+pub(super) enum Root {
     This,
     /// The position in [`Function::variables`].
     Local(usize),
@@ -106,7 +106,7 @@ pub enum Root {
 }
 
 /// An assignment, or a call that changes its subject and whose result is not used.
-pub struct Change {
+pub(super) struct Change {
     pub target: Origin,
     /// The value of an assignment.
     pub value: Option<Origin>,
@@ -115,7 +115,7 @@ pub struct Change {
     pub visible_after: usize,
 }
 
-pub struct Call {
+pub(super) struct Call {
     pub name: String,
     pub at: usize,
     /// The value before the period, in a call of a method.
@@ -130,7 +130,7 @@ pub struct Call {
 
 /// The fate of the value of an expression.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Usage {
+pub(super) enum Usage {
     Discarded,
     /// It is the function's last statement, whose value Rhai returns even after a `;`.
     Last,
@@ -140,7 +140,7 @@ pub enum Usage {
 }
 
 impl Outline {
-    pub fn new(ast: &AST, tokens: &Tokens) -> Self {
+    pub(super) fn new(ast: &AST, tokens: &Tokens) -> Self {
         let mut functions: Vec<_> =
             ast.iter_fn_def().map(|definition| walk::function(definition, tokens)).collect();
         functions.sort_by_key(|function| function.body.start);
@@ -216,7 +216,7 @@ impl Outline {
     }
 
     /// Returns the value that a call changes in place.
-    pub fn changed_by<'a>(&self, call: &'a Call) -> Option<&'a Origin> {
+    pub(super) fn changed_by<'a>(&self, call: &'a Call) -> Option<&'a Origin> {
         match call.callee {
             Some(callee) => call.receiver.as_ref().filter(|_| self.functions[callee].changes_this),
             None => call.subject().filter(|_| call.is_mutator()),
@@ -231,7 +231,7 @@ impl Outline {
     }
 
     /// Returns the calls of the function at this position, each with its caller.
-    pub fn calls_of(&self, callee: usize) -> impl Iterator<Item = (&Function, &Call)> {
+    pub(super) fn calls_of(&self, callee: usize) -> impl Iterator<Item = (&Function, &Call)> {
         self.functions.iter().flat_map(move |caller| {
             let calls = caller.calls.iter().filter(move |call| call.callee == Some(callee));
             calls.map(move |call| (caller, call))
@@ -240,21 +240,21 @@ impl Outline {
 }
 
 impl Function {
-    pub fn is_handler(&self) -> bool {
+    pub(super) fn is_handler(&self) -> bool {
         SIGNATURES.iter().any(|(name, _)| *name == self.name)
     }
 
     /// Whether nothing ever sees a value with this usage.
-    pub fn discards(&self, usage: Usage) -> bool {
+    pub(super) fn discards(&self, usage: Usage) -> bool {
         usage == Usage::Discarded || usage == Usage::Last && !self.is_result_used
     }
 
-    pub fn changes_of(&self, variable: usize) -> impl Iterator<Item = &Change> {
+    pub(super) fn changes_of(&self, variable: usize) -> impl Iterator<Item = &Change> {
         self.changes.iter().filter(move |change| change.target.root == Root::Local(variable))
     }
 
     /// Returns the variable of the server of which this value is all, or an unchanged copy.
-    pub fn server_variable<'a>(&'a self, origin: &'a Origin) -> Option<&'a str> {
+    pub(super) fn server_variable<'a>(&'a self, origin: &'a Origin) -> Option<&'a str> {
         match (origin.root, origin.steps.as_slice()) {
             (Root::This, [field]) if !self.is_method => field.as_deref(),
             (Root::Local(variable), []) => {
@@ -267,7 +267,7 @@ impl Function {
     }
 
     /// Whether a value is this variable of the server, a part of it, or what a method says of it.
-    pub fn only_reads(&self, origin: &Origin, variable: &str) -> bool {
+    pub(super) fn only_reads(&self, origin: &Origin, variable: &str) -> bool {
         match origin.root {
             Root::Call(call) => {
                 let receiver = self.calls[call].receiver.as_ref();
@@ -278,7 +278,7 @@ impl Function {
     }
 
     /// Writes an origin for people, with `[…]` for each index.
-    pub fn show(&self, origin: &Origin) -> String {
+    pub(super) fn show(&self, origin: &Origin) -> String {
         let mut text = match origin.root {
             Root::This => "this".to_owned(),
             Root::Local(variable) => self.variables[variable].name.clone(),
@@ -293,39 +293,39 @@ impl Function {
 }
 
 impl Origin {
-    pub fn is_of_this(&self) -> bool {
+    pub(super) fn is_of_this(&self) -> bool {
         self.root == Root::This
     }
 
     /// Whether it is a variable, or a part of one.
-    pub fn is_place(&self) -> bool {
+    pub(super) fn is_place(&self) -> bool {
         matches!(self.root, Root::This | Root::Local(_))
     }
 
-    pub fn first_field(&self) -> Option<&str> {
+    pub(super) fn first_field(&self) -> Option<&str> {
         self.steps.first()?.as_deref()
     }
 }
 
 impl Change {
     /// Whether it assigns to a whole variable, as opposed to changing its value in place.
-    pub fn replaces_variable(&self) -> bool {
+    pub(super) fn replaces_variable(&self) -> bool {
         self.value.is_some() && self.target.steps.is_empty()
     }
 }
 
 impl Call {
     /// Returns the receiver of a method, or else the first argument.
-    pub fn subject(&self) -> Option<&Origin> {
+    pub(super) fn subject(&self) -> Option<&Origin> {
         self.receiver.as_ref().or(self.arguments.first())
     }
 
     /// Whether it is a built-in function that changes its subject.
-    pub fn is_mutator(&self) -> bool {
+    pub(super) fn is_mutator(&self) -> bool {
         self.callee.is_none() && MUTATORS.contains(&self.name.as_str())
     }
 
-    pub fn returns_nothing(&self) -> bool {
+    pub(super) fn returns_nothing(&self) -> bool {
         self.is_mutator() && !matches!(self.name.as_str(), "pop" | "remove")
     }
 }

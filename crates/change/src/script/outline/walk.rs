@@ -8,7 +8,7 @@ use rhai::{
     ScriptFuncPayload, Stmt, StmtBlock,
 };
 
-pub fn function(definition: &ScriptFuncDef, tokens: &Tokens) -> Function {
+pub(super) fn function(definition: &ScriptFuncDef, tokens: &Tokens) -> Function {
     let ScriptFuncPayload::Statements(body) = &definition.body;
     let opening = tokens.index(body.position());
     let function = Function {

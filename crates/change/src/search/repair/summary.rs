@@ -9,7 +9,7 @@ use crate::model::{Servers, World, common_prefix};
 use crate::script::{LOG, LogEntry, Rpc, Script, server_name};
 use crate::search::shape::Key;
 
-pub struct Summary {
+pub(super) struct Summary {
     /// The leader of the highest term.
     pub leader: u8,
     /// A key that is equal for similar worlds. It ignores servers' names and terms' values.
@@ -24,7 +24,7 @@ pub struct Summary {
 
 impl Summary {
     /// Summarises a world, unless it has no leader.
-    pub fn of(world: &World, script: &Script) -> Option<Self> {
+    pub(super) fn of(world: &World, script: &Script) -> Option<Self> {
         let values = &*script.values();
         let everyone = Servers::all(world.size());
         let (term, leader) = world.newest_leader(script, everyone)?;

@@ -51,18 +51,18 @@ impl Contact {
     }
 
     /// Returns the times without a leader that end at this time or later.
-    pub fn leaderless_since(&self, at_us: u64) -> &[Leaderless] {
+    pub(crate) fn leaderless_since(&self, at_us: u64) -> &[Leaderless] {
         let first = self.leaderless.partition_point(|leaderless| leaderless.range.until_us < at_us);
         &self.leaderless[first..]
     }
 
     /// Whether the server had a leader until this event.
-    pub fn has_lost_leader(&self, cx: &RunContext, event: usize) -> bool {
+    pub(crate) fn has_lost_leader(&self, cx: &RunContext, event: usize) -> bool {
         self.led.binary_search_by_key(&event, |range| range.events[1]).is_ok()
             || matches!(cx.detail(event), Some(Detail::LostLeader { leader: Some(_) }))
     }
 
-    pub fn ongoing(&self) -> Option<&Leaderless> {
+    pub(crate) fn ongoing(&self) -> Option<&Leaderless> {
         self.leaderless.last().filter(|leaderless| leaderless.is_ongoing)
     }
 }

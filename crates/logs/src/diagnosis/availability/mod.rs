@@ -148,34 +148,34 @@ pub(super) fn build(cx: &mut RunContext) {
 }
 
 impl RunContext<'_> {
-    pub fn presence(&self, server: Server) -> &Presence {
+    pub(super) fn presence(&self, server: Server) -> &Presence {
         &self.timelines.presences[server.index()]
     }
 
-    pub fn contact(&self, server: Server) -> &Contact {
+    pub(super) fn contact(&self, server: Server) -> &Contact {
         &self.timelines.contacts[server.index()]
     }
 
     /// Returns the contact with leaders of each server that printed lines.
-    pub fn contacts(&self) -> impl Iterator<Item = &Contact> {
+    pub(super) fn contacts(&self) -> impl Iterator<Item = &Contact> {
         self.run.speakers.iter().map(move |server| self.contact(server))
     }
 }
 
 impl Timelines {
-    pub fn ongoing_outage(&self) -> Option<&Outage> {
+    pub(super) fn ongoing_outage(&self) -> Option<&Outage> {
         self.outages.last().filter(|outage| outage.is_ongoing)
     }
 
     /// Returns the outage whose window contains this time.
-    pub fn outage_at(&self, at_us: u64) -> Option<&Outage> {
+    pub(super) fn outage_at(&self, at_us: u64) -> Option<&Outage> {
         let position = self.outages.partition_point(|outage| outage.until_us < at_us);
         self.outages.get(position).filter(|outage| outage.from_us <= at_us)
     }
 
     /// Returns the total length of the gaps in the log since `since_us`: the times at which no
     /// server is known to have been up, and which no outage covers.
-    pub fn unobserved_us(&self, since_us: u64) -> u64 {
+    pub(super) fn unobserved_us(&self, since_us: u64) -> u64 {
         let up = self.presences.iter().flat_map(|presence| presence.up.since(since_us));
         let outages = self.outages.iter().map(|outage| TimeRange {
             from_us: outage.from_us,

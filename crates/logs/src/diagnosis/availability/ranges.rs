@@ -10,19 +10,19 @@ pub(in crate::diagnosis) struct TimeRange {
 }
 
 impl TimeRange {
-    pub fn length_us(self) -> u64 {
+    pub(crate) fn length_us(self) -> u64 {
         self.until_us.saturating_sub(self.from_us)
     }
 
-    pub fn starting_at(self, from_us: u64) -> Self {
+    pub(crate) fn starting_at(self, from_us: u64) -> Self {
         Self { from_us, ..self }
     }
 
-    pub fn ending_at(self, until_us: u64) -> Self {
+    pub(crate) fn ending_at(self, until_us: u64) -> Self {
         Self { until_us, ..self }
     }
 
-    pub fn evidence(self) -> Vec<usize> {
+    pub(crate) fn evidence(self) -> Vec<usize> {
         let mut events = self.events.to_vec();
         events.dedup();
         events
@@ -55,25 +55,25 @@ impl Ranges {
         Self(ranges)
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = TimeRange> + Clone {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = TimeRange> + Clone {
         self.0.iter().copied()
     }
 
     /// Returns the ranges that end at this time or later.
-    pub fn since(&self, at_us: u64) -> impl Iterator<Item = TimeRange> {
+    pub(crate) fn since(&self, at_us: u64) -> impl Iterator<Item = TimeRange> {
         self.0[self.0.partition_point(|range| range.until_us < at_us)..].iter().copied()
     }
 
-    pub fn at(&self, at_us: u64) -> Option<TimeRange> {
+    pub(crate) fn at(&self, at_us: u64) -> Option<TimeRange> {
         self.since(at_us).next().filter(|range| range.from_us <= at_us)
     }
 
-    pub fn covers(&self, range: TimeRange) -> bool {
+    pub(crate) fn covers(&self, range: TimeRange) -> bool {
         self.at(range.from_us).is_some_and(|own| own.until_us >= range.until_us)
     }
 
     /// Returns the parts that lie inside `window`.
-    pub fn within(&self, window: TimeRange) -> impl Iterator<Item = TimeRange> {
+    pub(crate) fn within(&self, window: TimeRange) -> impl Iterator<Item = TimeRange> {
         let TimeRange { from_us, until_us, .. } = window;
         let overlapping = self.since(from_us).take_while(move |range| range.from_us <= until_us);
         overlapping.map(move |range| {
@@ -81,7 +81,7 @@ impl Ranges {
         })
     }
 
-    pub fn without(&self, other: &Self) -> Self {
+    pub(crate) fn without(&self, other: &Self) -> Self {
         let mut parts = Vec::new();
         for mut rest in self.iter() {
             for hole in other.within(rest) {

@@ -63,7 +63,7 @@ impl Presence {
     }
 
     /// Returns the first downtime that began at `event` or later.
-    pub fn downtime_after(&self, event: usize) -> Option<&Downtime> {
+    pub(crate) fn downtime_after(&self, event: usize) -> Option<&Downtime> {
         self.downtimes.get(self.downtimes.partition_point(|downtime| downtime.last_sign < event))
     }
 }

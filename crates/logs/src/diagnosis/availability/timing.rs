@@ -22,7 +22,7 @@ pub(in crate::diagnosis) struct Timing {
 
 impl RunContext<'_> {
     /// Returns the time by which `event` may be later than its timestamp.
-    pub fn rounding_us(&self, event: usize) -> u64 {
+    pub(crate) fn rounding_us(&self, event: usize) -> u64 {
         let is_whole = self.log.contexts()[event].time.is_some_and(|time| time.us % SECOND_US == 0);
         if is_whole { self.timelines.timing.resolution_us } else { 0 }
     }

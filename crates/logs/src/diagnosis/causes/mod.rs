@@ -130,7 +130,7 @@ impl Explanation {
         Self::new(cx, kind, text, shown)
     }
 
-    pub fn is(&self, kind: CauseKind) -> bool {
+    pub(super) fn is(&self, kind: CauseKind) -> bool {
         self.cause.kind == kind
     }
 

@@ -40,7 +40,7 @@ pub(super) struct Tally<'a> {
 
 impl Tally<'_> {
     /// Whether nobody answered, and the log shows that of every voter.
-    pub fn is_ignored_by_all(&self) -> bool {
+    pub(super) fn is_ignored_by_all(&self) -> bool {
         let Campaign { asked, size, .. } = self.campaign;
         let covers_asked = !asked.is_empty() && asked.is_subset(self.silent);
         let covers_voters = size.is_some_and(|size| self.silent.len() + 1 >= size.voters());

@@ -22,16 +22,16 @@ pub(in crate::diagnosis) struct Life {
 }
 
 impl Life {
-    pub fn first(&self) -> usize {
+    pub(crate) fn first(&self) -> usize {
         self.events[0]
     }
 
-    pub fn last(&self) -> usize {
+    pub(crate) fn last(&self) -> usize {
         self.events[self.events.len() - 1]
     }
 
     /// Returns the event from which Raft is known to run.
-    pub fn running_from(&self) -> Option<usize> {
+    pub(crate) fn running_from(&self) -> Option<usize> {
         self.start.or((!self.is_new || self.has_run).then(|| self.first()))
     }
 

@@ -22,7 +22,7 @@ pub(super) enum MessageType {
 }
 
 impl MessageType {
-    pub fn parse(name: &str) -> Self {
+    pub(super) fn parse(name: &str) -> Self {
         match name {
             "MsgVote" | "MsgRequestVote" | "vote" => Self::Vote,
             "MsgVoteResp" | "MsgRequestVoteResponse" => Self::VoteResponse,
@@ -55,7 +55,7 @@ pub(super) struct Ballot {
 }
 
 impl Exchange {
-    pub fn request_sent(self, last: Position, out: &mut Output) -> Option<()> {
+    pub(super) fn request_sent(self, last: Position, out: &mut Output) -> Option<()> {
         match self.kind {
             MessageType::Vote => {
                 out.sent(self.peer, Content::Vote { term: self.own_term, last: Some(last) });
@@ -71,7 +71,12 @@ impl Exchange {
 
     /// Emits a received vote reply. A candidate logs its own vote the same way, which is not a
     /// message.
-    pub fn response_received(self, own: Server, is_granted: bool, out: &mut Output) -> Option<()> {
+    pub(super) fn response_received(
+        self,
+        own: Server,
+        is_granted: bool,
+        out: &mut Output,
+    ) -> Option<()> {
         let Self { peer, own_term: term, .. } = self;
         match self.kind {
             MessageType::Append | MessageType::Heartbeat | MessageType::Other => return None,
@@ -87,7 +92,7 @@ impl Exchange {
 
     /// Emits a vote or pre-vote request's answer. The line gives no reason for a refusal, so that
     /// is derived from the ballot.
-    pub fn request_answered(
+    pub(super) fn request_answered(
         self,
         ballot: Ballot,
         is_granted: bool,
@@ -120,7 +125,7 @@ impl Exchange {
         Some(())
     }
 
-    pub fn request_ignored(self, reason: Refusal, out: &mut Output) -> Option<()> {
+    pub(super) fn request_ignored(self, reason: Refusal, out: &mut Output) -> Option<()> {
         let candidate = Some(self.peer);
         let detail = match self.kind {
             MessageType::Vote => Detail::Refused { candidate, reason },
@@ -132,7 +137,7 @@ impl Exchange {
 
     /// Emits that the peer's message had the higher `term`. Entries or a heartbeat show that the
     /// peer leads it.
-    pub fn higher_term(self, term: u32, out: &mut Output) -> Option<()> {
+    pub(super) fn higher_term(self, term: u32, out: &mut Output) -> Option<()> {
         self.note(Detail::HigherTerm { from: Some(self.peer), term }, out);
         if matches!(self.kind, MessageType::Append | MessageType::Heartbeat) {
             out.detail(Detail::LeaderIs { leader: self.peer, term });
@@ -141,7 +146,7 @@ impl Exchange {
     }
 
     /// Emits a message that was ignored because of its lower `term`.
-    pub fn lower_term(self, term: u32, out: &mut Output) -> Option<()> {
+    pub(super) fn lower_term(self, term: u32, out: &mut Output) -> Option<()> {
         if matches!(self.kind, MessageType::Append | MessageType::Heartbeat) {
             let is_heartbeat = self.kind == MessageType::Heartbeat;
             let content = Content::Append { term, index: 0, is_heartbeat };

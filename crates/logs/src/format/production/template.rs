@@ -47,25 +47,25 @@ pub(super) struct Match<'a> {
 
 impl<'a> Match<'a> {
     /// Returns the text of the placeholder at this position.
-    pub fn text(&self, capture: usize) -> &'a str {
+    pub(super) fn text(&self, capture: usize) -> &'a str {
         self.captures[capture]
     }
 
-    pub fn number<T: FromStr>(&self, capture: usize) -> Option<T> {
+    pub(super) fn number<T: FromStr>(&self, capture: usize) -> Option<T> {
         self.captures[capture].parse().ok()
     }
 
     /// Parses a log position, with the term at position `capture` and the index at the next.
-    pub fn log_position(&self, capture: usize) -> Option<Position> {
+    pub(super) fn log_position(&self, capture: usize) -> Option<Position> {
         Some(Position { term: self.number(capture)?, index: self.number(capture + 1)? })
     }
 
     /// Returns a field from the line's JSON object, or from the text after the template.
-    pub fn field(&self, name: &str) -> Option<Cow<'a, str>> {
+    pub(super) fn field(&self, name: &str) -> Option<Cow<'a, str>> {
         self.line.json_field(name).or_else(|| field(self.after, name).map(Cow::Borrowed))
     }
 
-    pub fn number_field<T: FromStr>(&self, name: &str) -> Option<T> {
+    pub(super) fn number_field<T: FromStr>(&self, name: &str) -> Option<T> {
         self.field(name)?.parse().ok()
     }
 }
@@ -107,7 +107,7 @@ pub(super) struct Table {
 }
 
 impl Table {
-    pub fn new(formats: &[(Format, &'static [Rule])]) -> Self {
+    pub(super) fn new(formats: &[(Format, &'static [Rule])]) -> Self {
         let (mut literals, mut templates) = (Vec::new(), Vec::<Vec<_>>::new());
         for (format, rules) in formats {
             for rule in *rules {
@@ -131,7 +131,7 @@ impl Table {
     }
 
     /// Calls `accept` for each matching rule, from left to right, until it returns `Some`.
-    pub fn find_map<T>(
+    pub(super) fn find_map<T>(
         &self,
         line: &Line,
         mut accept: impl FnMut(Format, &Rule, &Match) -> Option<T>,

@@ -36,7 +36,7 @@ pub(super) struct Token<'a> {
 
 impl Token<'_> {
     /// Whether the token has one of these spellings, ignoring case.
-    pub fn is_one_of(&self, spellings: &[&str]) -> bool {
+    pub(super) fn is_one_of(&self, spellings: &[&str]) -> bool {
         spellings.iter().any(|spelling| self.text.eq_ignore_ascii_case(spelling))
     }
 }
@@ -55,11 +55,11 @@ pub(super) struct Gap {
 
 impl Gap {
     /// Whether a label before this gap can bind a number after it.
-    pub fn binds(self) -> bool {
+    pub(super) fn binds(self) -> bool {
         !self.has_break && !self.has_closing
     }
 
-    pub fn is_empty(self) -> bool {
+    pub(super) fn is_empty(self) -> bool {
         self == Self::default()
     }
 }

@@ -29,7 +29,7 @@ pub(super) struct Sentence<'a> {
 }
 
 impl<'a> Sentence<'a> {
-    pub fn parse(text: &'a str, topic: Option<&'a str>) -> Self {
+    pub(super) fn parse(text: &'a str, topic: Option<&'a str>) -> Self {
         let tokens = labels::bind(text, &lexer::tokens(text));
         let header_end =
             tokens.iter().position(|token| is_verb(token.word)).unwrap_or(tokens.len());
@@ -40,7 +40,7 @@ impl<'a> Sentence<'a> {
     }
 
     /// Adds a term that preceded the text.
-    pub fn prepend_term(&mut self, term: u32) {
+    pub(super) fn prepend_term(&mut self, term: u32) {
         let word = Word::Term(TermKind::Own, term);
         self.tokens.insert(0, Token { word, text: "", end: 0, gap: Gap::default() });
         self.header_end += 1;
@@ -141,7 +141,7 @@ impl<'a> Sentence<'a> {
     }
 
     /// Whether the header is like `S431 1`, where either number may be the server.
-    pub fn has_doubtful_speaker(&self) -> bool {
+    pub(super) fn has_doubtful_speaker(&self) -> bool {
         let Some(speaker) = self.speaker else { return false };
         let value = |position| number(self.name(position)).parse::<u64>().ok();
         self.is_ambiguous
@@ -151,67 +151,71 @@ impl<'a> Sentence<'a> {
     }
 
     /// Whether the token follows a preposition or an arrow.
-    pub fn is_object(&self, position: usize) -> bool {
+    pub(super) fn is_object(&self, position: usize) -> bool {
         use Word::{ArrowLeft, ArrowRight, For, From, To};
         matches!(self.word_before(position), To | From | For | ArrowLeft | ArrowRight)
     }
 
-    pub fn word(&self, position: usize) -> Word {
+    pub(super) fn word(&self, position: usize) -> Word {
         self.tokens.get(position).map_or(Word::Unknown, |token| token.word)
     }
 
     /// Returns the word directly before a position, or `Word::Unknown` at the start of the line.
-    pub fn previous(&self, position: usize) -> Word {
+    pub(super) fn previous(&self, position: usize) -> Word {
         position.checked_sub(1).map_or(Word::Unknown, |before| self.word(before))
     }
 
     /// Returns the next word, or `Word::Unknown` if there is none or punctuation separates it.
-    pub fn bound_word_after(&self, position: usize) -> Word {
+    pub(super) fn bound_word_after(&self, position: usize) -> Word {
         let next = self.tokens.get(position + 1).filter(|next| next.gap.binds());
         next.map_or(Word::Unknown, |next| next.word)
     }
 
     /// Returns the preceding word, skipping fillers and roles: `to` in `to the candidate S1`.
-    pub fn word_before(&self, position: usize) -> Word {
+    pub(super) fn word_before(&self, position: usize) -> Word {
         let mut before = self.tokens[..position].iter().rev().map(|token| token.word);
         let is_skipped =
             |word: &Word| matches!(word, Word::Filler | Word::New | Word::Role(_) | Word::Noun(_));
         before.find(|word| !is_skipped(word)).unwrap_or(Word::Unknown)
     }
 
-    pub fn name(&self, position: usize) -> &'a str {
+    pub(super) fn name(&self, position: usize) -> &'a str {
         self.tokens[position].text
     }
 
-    pub fn find(&self, word: Word) -> Option<usize> {
+    pub(super) fn find(&self, word: Word) -> Option<usize> {
         self.tokens.iter().position(|token| token.word == word)
     }
 
-    pub fn find_in(&self, mut range: Range<usize>, test: impl Fn(Word) -> bool) -> Option<usize> {
+    pub(super) fn find_in(
+        &self,
+        mut range: Range<usize>,
+        test: impl Fn(Word) -> bool,
+    ) -> Option<usize> {
         range.find(|position| test(self.word(*position)))
     }
 
-    pub fn has(&self, word: Word) -> bool {
+    pub(super) fn has(&self, word: Word) -> bool {
         self.find(word).is_some()
     }
 
-    pub fn has_any(&self, words: &[Word]) -> bool {
+    pub(super) fn has_any(&self, words: &[Word]) -> bool {
         self.has_in(0..self.tokens.len(), words)
     }
 
-    pub fn has_in(&self, range: Range<usize>, words: &[Word]) -> bool {
+    pub(super) fn has_in(&self, range: Range<usize>, words: &[Word]) -> bool {
         self.find_in(range, |word| words.contains(&word)).is_some()
     }
 
     /// Returns the token range of the comma-delimited clause around a position.
-    pub fn clause(&self, position: usize) -> Range<usize> {
+    pub(super) fn clause(&self, position: usize) -> Range<usize> {
         let begins = |position: &usize| self.tokens[*position].gap.has_break;
         let start = (0..=position).rev().find(begins).unwrap_or(0);
         start..(position + 1..self.tokens.len()).find(begins).unwrap_or(self.tokens.len())
     }
 
     /// Whether the action at this position is negated, failed, or only intended.
-    pub fn is_non_factual(&self, position: usize) -> bool {
+    pub(super) fn is_non_factual(&self, position: usize) -> bool {
         let clause = self.clause(position);
         let is_question = self.tokens[position..clause.end].iter().any(|token| token.text == "?");
         // `dirty:false` is the value of some variable.
@@ -228,12 +232,12 @@ impl<'a> Sentence<'a> {
     }
 
     /// Whether any word in the line might reverse its meaning.
-    pub fn has_qualifier(&self) -> bool {
+    pub(super) fn has_qualifier(&self) -> bool {
         self.has_any(&[Word::Not, Word::Modal, Word::Fail, Word::False, Word::Deny, Word::Lower])
     }
 
     /// Returns the positions of the servers other than the speaker.
-    pub fn peers(&self) -> impl Iterator<Item = usize> {
+    pub(super) fn peers(&self) -> impl Iterator<Item = usize> {
         let own = self.speaker.map(|position| number(self.name(position)));
         (0..self.tokens.len()).filter(move |position| {
             matches!(self.word(*position), Word::Server(_))
@@ -241,34 +245,34 @@ impl<'a> Sentence<'a> {
         })
     }
 
-    pub fn peer(&self) -> Option<usize> {
+    pub(super) fn peer(&self) -> Option<usize> {
         self.peers().next()
     }
 
     /// Returns all terms except those of entries.
-    pub fn terms(&self) -> impl Iterator<Item = (TermKind, u32)> {
+    pub(super) fn terms(&self) -> impl Iterator<Item = (TermKind, u32)> {
         self.tokens.iter().filter_map(|token| match token.word {
             Word::Term(kind, term) if kind != TermKind::Entry => Some((kind, term)),
             _ => None,
         })
     }
 
-    pub fn term_of(&self, wanted: TermKind) -> Option<u32> {
+    pub(super) fn term_of(&self, wanted: TermKind) -> Option<u32> {
         self.terms().find(|(kind, _)| *kind == wanted).map(|(_, term)| term)
     }
 
     /// Returns the speaker's term after this line.
-    pub fn own_term(&self) -> Option<u32> {
+    pub(super) fn own_term(&self) -> Option<u32> {
         self.term_of(TermKind::New).max(self.term_of(TermKind::Own))
     }
 
     /// Returns the speaker's term as given in the header.
-    pub fn header_term(&self) -> Option<u32> {
+    pub(super) fn header_term(&self) -> Option<u32> {
         self.own_term_before(self.header_end)
     }
 
     /// Returns the first of the speaker's terms among the tokens before `end`.
-    pub fn own_term_before(&self, end: usize) -> Option<u32> {
+    pub(super) fn own_term_before(&self, end: usize) -> Option<u32> {
         self.tokens[..end].iter().find_map(|token| match token.word {
             Word::Term(TermKind::Own, term) => Some(term),
             _ => None,
@@ -276,24 +280,24 @@ impl<'a> Sentence<'a> {
     }
 
     /// Returns the term of a message that the speaker sends, or 0.
-    pub fn sent_term(&self) -> u32 {
+    pub(super) fn sent_term(&self) -> u32 {
         self.own_term().or_else(|| self.term_of(TermKind::Message)).unwrap_or_default()
     }
 
     /// Returns the term of a message that the speaker receives, or 0. The speaker's own term comes
     /// first in a line.
-    pub fn received_term(&self) -> u32 {
+    pub(super) fn received_term(&self) -> u32 {
         let last = || self.terms().last().map(|(_, term)| term);
         self.term_of(TermKind::Message).or_else(last).unwrap_or_default()
     }
 
-    pub fn terms_agree(&self) -> bool {
+    pub(super) fn terms_agree(&self) -> bool {
         let first = self.terms().next().map(|(_, term)| term);
         self.terms().all(|(_, term)| Some(term) == first)
     }
 
     /// Returns the position and the value of the first index of this kind.
-    pub fn index(&self, wanted: IndexKind) -> Option<(usize, u64)> {
+    pub(super) fn index(&self, wanted: IndexKind) -> Option<(usize, u64)> {
         self.tokens.iter().enumerate().find_map(|(position, token)| match token.word {
             Word::Index(kind, index) if kind == wanted => Some((position, index)),
             _ => None,
@@ -302,7 +306,7 @@ impl<'a> Sentence<'a> {
 
     /// Whether the line could hold a Raft statement. If not, its numbers are not registered as
     /// servers.
-    pub fn may_be_raft(&self) -> bool {
+    pub(super) fn may_be_raft(&self) -> bool {
         use Word::{Append, Apply, Commit, Elected, Election, Heartbeat, Vote};
         self.is_about_raft()
             || self.has_any(&[Append, Apply, Commit, Elected, Election, Heartbeat, Vote])
@@ -310,7 +314,7 @@ impl<'a> Sentence<'a> {
     }
 
     /// Whether the line is certainly about Raft, so that everyday words such as `start` count.
-    pub fn is_about_raft(&self) -> bool {
+    pub(super) fn is_about_raft(&self) -> bool {
         let is_raft =
             self.speaker.is_some_and(|speaker| self.word(speaker) == Word::Server(Label::Raft));
         let has_role =

@@ -14,7 +14,7 @@ pub(in crate::view) struct Cluster {
 }
 
 impl Cluster {
-    pub fn state(&self, server: Server) -> Option<&State> {
+    pub(crate) fn state(&self, server: Server) -> Option<&State> {
         self.states.get(server.index())
     }
 
@@ -26,7 +26,7 @@ impl Cluster {
     }
 
     /// Whether another server has failed to reach this one, or leads a later term.
-    pub fn has_left_behind(&self, server: Server) -> bool {
+    pub(crate) fn has_left_behind(&self, server: Server) -> bool {
         let leaders = self.states.iter().filter(|other| other.role == Some(Role::Leader));
         let term = leaders.map(|leader| leader.term).max().unwrap_or(0);
         self.state(server).is_some_and(|own| own.is_unreachable || (1..term).contains(&own.term))
@@ -34,7 +34,7 @@ impl Cluster {
 
     /// Whether the server seems to lead while another campaigns, and has not reported that one as
     /// unreachable. A running leader would have noticed.
-    pub fn is_challenged(&self, server: Server) -> bool {
+    pub(crate) fn is_challenged(&self, server: Server) -> bool {
         let candidates = (0..).map(Server).zip(&self.states);
         let mut candidates = candidates.filter(|(_, state)| state.role == Some(Role::Candidate));
         let leader = self.state(server).filter(|own| own.role == Some(Role::Leader));
@@ -43,7 +43,7 @@ impl Cluster {
         })
     }
 
-    pub fn apply(&mut self, log: &Log, position: usize) {
+    pub(crate) fn apply(&mut self, log: &Log, position: usize) {
         let (event, context) = (&log.events[position], &log.contexts()[position]);
         // Such a line comes from a killed server of an earlier test.
         if context.detail == Some(Detail::Straggler) {

@@ -380,7 +380,7 @@ impl State {
     }
 
     /// Converts the state to the form that the page draws, in which `None` means unknown.
-    pub fn view(&self, id: ServerId, name: String, replay: &Replay) -> ServerView {
+    pub(super) fn view(&self, id: ServerId, name: String, replay: &Replay) -> ServerView {
         let term = |term: u32| (term > 0).then_some(Term(term.into()));
         let mut view = ServerView::new(id, name);
         view.status = match self.stopped {
@@ -412,7 +412,7 @@ impl State {
         view
     }
 
-    pub fn facts(&self, replay: &Replay) -> ServerFacts {
+    pub(super) fn facts(&self, replay: &Replay) -> ServerFacts {
         let majority = (!self.members.is_empty()).then(|| self.members.len() / 2 + 1);
         ServerFacts {
             stopped: self.stopped,

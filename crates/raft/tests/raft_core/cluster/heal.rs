@@ -7,7 +7,7 @@ use raftbank_raft::{Raft, ReadId, Role};
 impl Cluster {
     /// Heals all faults and runs until `done`, with a message delay of 1 ms. Returns false if that
     /// takes more than a simulated minute.
-    pub fn heal_until(&mut self, done: impl Fn(&Self) -> bool) -> bool {
+    pub(crate) fn heal_until(&mut self, done: impl Fn(&Self) -> bool) -> bool {
         const TIMEOUT_MS: u64 = 60_000;
         self.isolated.clear();
         let ids: Vec<_> = self.servers.keys().copied().collect();
@@ -37,7 +37,7 @@ impl Cluster {
     }
 
     /// Describes each server's state, for a failure message.
-    pub fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let describe = |(id, server): (&ServerId, &Server)| match &server.raft {
             None => format!("{id} is down"),
             Some(raft) => format!(
@@ -56,14 +56,14 @@ impl Cluster {
     }
 
     /// Returns the leader with the highest term, if there is one.
-    pub fn leader(&self) -> Option<ServerId> {
+    pub(crate) fn leader(&self) -> Option<ServerId> {
         let up = self.servers.values().filter_map(|server| server.raft.as_ref());
         let leaders = up.filter(|raft| raft.role() == Role::Leader);
         leaders.max_by_key(|raft| raft.term()).map(Raft::id)
     }
 
     /// Whether all members are up and follow one leader, and no membership change is pending.
-    pub fn follows_one_leader(&self) -> bool {
+    pub(crate) fn follows_one_leader(&self) -> bool {
         let Some(leader) = self.leader().and_then(|leader| self.raft(leader)) else { return false };
         let members = leader.membership();
         let follows = |id| {
@@ -75,7 +75,7 @@ impl Cluster {
     }
 
     /// Whether all members have applied exactly the leader's log.
-    pub fn agrees(&self) -> bool {
+    pub(crate) fn agrees(&self) -> bool {
         let Some(leader) = self.leader().and_then(|leader| self.raft(leader)) else { return false };
         let state = &self.servers[&leader.id()].state;
         let agrees = |id| {
@@ -89,7 +89,7 @@ impl Cluster {
     }
 
     /// Whether a read was answered or aborted.
-    pub fn is_answered(&self, read: ReadId) -> bool {
+    pub(crate) fn is_answered(&self, read: ReadId) -> bool {
         !self.checker.awaits(read)
     }
 }

@@ -47,13 +47,13 @@ pub(super) struct ClientHistory {
 
 impl ClientHistory {
     /// Starts from this ledger: the opening one, or that of a snapshot from an earlier run.
-    pub fn begin_at(&mut self, ledger: &Ledger) {
+    pub(super) fn begin_at(&mut self, ledger: &Ledger) {
         self.window = Window::starting_at(ledger);
         self.fold_all();
     }
 
     /// Adds an earlier run's payment to the starting balances.
-    pub fn inherit(&mut self, transaction: &Transaction) {
+    pub(super) fn inherit(&mut self, transaction: &Transaction) {
         let Transaction { id, to, amount, .. } = *transaction;
         let effect = Effect::Pays { to, amount, needs_funds: false };
         let now = self.tick();
@@ -62,13 +62,18 @@ impl ClientHistory {
     }
 
     /// Records a request. Its `operation` is unknown if an earlier run sent it.
-    pub fn invoked(&mut self, id: RequestId, operation: Option<Operation>) {
+    pub(super) fn invoked(&mut self, id: RequestId, operation: Option<Operation>) {
         let now = self.tick();
         self.open.insert(id, operation.map(|operation| (now, operation)));
     }
 
     /// Records a reply. Returns false if it is the first that provably fits no order.
-    pub fn answered(&mut self, id: RequestId, verdict: Verdict, fits_commit_order: bool) -> bool {
+    pub(super) fn answered(
+        &mut self,
+        id: RequestId,
+        verdict: Verdict,
+        fits_commit_order: bool,
+    ) -> bool {
         self.record(id, verdict, fits_commit_order);
         let finding = match self.standing {
             Standing::Violated => return true,
@@ -83,7 +88,7 @@ impl ClientHistory {
         finding != Finding::NoOrder
     }
 
-    pub fn is_undecided(&self) -> bool {
+    pub(super) fn is_undecided(&self) -> bool {
         self.standing == Standing::Undecided
     }
 

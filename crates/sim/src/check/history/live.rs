@@ -46,7 +46,7 @@ use raftbank_bank::chain::Block;
 use std::collections::VecDeque;
 
 /// Number of balance changes kept per account for an open balance check.
-pub const CHANGES_KEPT: usize = 1024;
+pub(super) const CHANGES_KEPT: usize = 1024;
 
 /// The state of the online linearizability checker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -107,14 +107,14 @@ enum IllegalWrite {
 }
 
 impl Live {
-    pub fn new(opening: &Ledger) -> Self {
+    pub(crate) fn new(opening: &Ledger) -> Self {
         let mut live = Self::default();
         live.begin_at(opening);
         live
     }
 
     /// Continues from the ledger of a snapshot from an earlier run.
-    pub fn adopt(&mut self, ledger: &Ledger) {
+    pub(crate) fn adopt(&mut self, ledger: &Ledger) {
         self.begin_at(ledger);
         for (id, recorded) in remembered(ledger) {
             let placement = Placement { position: self.position, outcome: recorded.outcome };
@@ -130,12 +130,12 @@ impl Live {
     }
 
     /// Returns the first objection that no lie excuses.
-    pub fn objection(&self) -> Option<&str> {
+    pub(crate) fn objection(&self) -> Option<&str> {
         self.objection.as_deref()
     }
 
     /// Whether the history is known neither to be linearizable nor to violate that.
-    pub fn is_undecided(&self) -> bool {
+    pub(crate) fn is_undecided(&self) -> bool {
         self.clients.is_undecided()
     }
 
@@ -146,7 +146,7 @@ impl Live {
     }
 
     /// Records the requests in a block that was recovered from an earlier run's disk.
-    pub fn recovered(&mut self, block: &Block) {
+    pub(crate) fn recovered(&mut self, block: &Block) {
         for transaction in &block.body().transactions {
             self.inherited.entry(transaction.id).or_insert(None);
         }
@@ -154,7 +154,7 @@ impl Live {
 
     /// Places a transfer that an earlier run committed before the adopted snapshot, which may have
     /// forgotten it. Returns false if it has a place already.
-    pub fn place_before_run(&mut self, id: RequestId, outcome: Outcome) -> bool {
+    pub(crate) fn place_before_run(&mut self, id: RequestId, outcome: Outcome) -> bool {
         if matches!(self.inherited.get(&id), Some(Some(_))) {
             return false;
         }
@@ -168,12 +168,12 @@ impl Live {
     }
 
     /// Records a new request.
-    pub fn invoked(&mut self, request: &Request) {
+    pub(crate) fn invoked(&mut self, request: &Request) {
         self.begin(request.id, Some(*request));
     }
 
     /// Records a retry, which may be of a request from an earlier run.
-    pub fn resent(&mut self, id: RequestId) {
+    pub(crate) fn resent(&mut self, id: RequestId) {
         if !self.open.contains_key(&id) {
             self.begin(id, None);
         }
@@ -181,18 +181,18 @@ impl Live {
 
     /// Returns whether a request with this id is unanswered, or was found on an earlier run's
     /// disks.
-    pub fn knows(&self, id: RequestId) -> bool {
+    pub(crate) fn knows(&self, id: RequestId) -> bool {
         self.open.contains_key(&id) || self.inherited.contains_key(&id)
     }
 
     /// Returns whether a request was sent and answered under these checkers.
-    pub fn has_answered(&self, id: RequestId) -> bool {
+    pub(crate) fn has_answered(&self, id: RequestId) -> bool {
         let was_sent = self.last_sent.get(&id.client).is_some_and(|last| id.seq <= *last);
         was_sent && !self.open.contains_key(&id)
     }
 
     /// Returns the operation of an unanswered request, if known.
-    pub fn asked(&self, id: RequestId) -> Option<Operation> {
+    pub(crate) fn asked(&self, id: RequestId) -> Option<Operation> {
         self.open.get(&id)?.asked.map(|request| request.operation)
     }
 
@@ -210,7 +210,7 @@ impl Live {
     }
 
     /// Checks and executes the transfers of the next committed block.
-    pub fn committed(&mut self, violations: &mut Violations, block: &Block) {
+    pub(crate) fn committed(&mut self, violations: &mut Violations, block: &Block) {
         for transaction in &block.body().transactions {
             self.position += 1;
             let id = transaction.id;
@@ -290,7 +290,12 @@ impl Live {
     }
 
     /// Checks a reply that a client has received.
-    pub fn answered(&mut self, violations: &mut Violations, id: RequestId, verdict: Verdict) {
+    pub(crate) fn answered(
+        &mut self,
+        violations: &mut Violations,
+        id: RequestId,
+        verdict: Verdict,
+    ) {
         if !self.open.contains_key(&id) {
             self.begin(id, None);
         }

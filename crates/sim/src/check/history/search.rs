@@ -61,7 +61,7 @@ pub(super) fn search(balances: Balances, calls: &[Call]) -> Finding {
 
 impl Call {
     /// Moves a payment's money forwards (`sign` 1) or back again (-1).
-    pub fn book(&self, balances: &mut Balances, sign: i128) {
+    pub(super) fn book(&self, balances: &mut Balances, sign: i128) {
         if let Effect::Pays { to, amount, .. } = self.effect {
             *balances.entry(self.account).or_default() -= sign * i128::from(amount);
             *balances.entry(to).or_default() += sign * i128::from(amount);

@@ -27,14 +27,14 @@ pub(super) struct Window {
 }
 
 impl Window {
-    pub fn starting_at(ledger: &Ledger) -> Self {
+    pub(super) fn starting_at(ledger: &Ledger) -> Self {
         let balances = ledger.balances().iter();
         let start = balances.map(|(account, balance)| (*account, (*balance).into())).collect();
         Self { start, ..Self::default() }
     }
 
     /// Adds the operation that has just returned.
-    pub fn push(&mut self, call: Call) {
+    pub(super) fn push(&mut self, call: Call) {
         self.answered.push_back(call);
         if self.answered.len() > ANSWERS_KEPT {
             self.fold_until(self.answered[0].returned);
@@ -42,7 +42,7 @@ impl Window {
     }
 
     /// Folds every operation that had returned by `time`.
-    pub fn fold_until(&mut self, time: u64) {
+    pub(super) fn fold_until(&mut self, time: u64) {
         while let Some(call) = self.answered.pop_front_if(|call| call.returned <= time) {
             call.book(&mut self.start, 1);
         }
@@ -51,7 +51,7 @@ impl Window {
 
     /// Searches for an order of the whole window and the `unanswered` transfers. An order counts
     /// only if every reply was checked.
-    pub fn search_all(&self, unanswered: &[Call]) -> Finding {
+    pub(super) fn search_all(&self, unanswered: &[Call]) -> Finding {
         let mut calls = self.answered.iter().chain(unanswered);
         match self.search(unanswered, None) {
             Finding::Order if calls.any(|call| call.invoked < self.horizon) => Finding::Unknown,
@@ -62,7 +62,7 @@ impl Window {
 
     /// Whether the latest reply is impossible, whatever the order of the operations that overlap
     /// it.
-    pub fn refutes_latest(&self, unanswered: &[Call]) -> bool {
+    pub(super) fn refutes_latest(&self, unanswered: &[Call]) -> bool {
         self.answered.back().is_some_and(|latest| {
             let mut shorter = self.clone();
             // Fold everything that had returned before the latest operation was invoked.

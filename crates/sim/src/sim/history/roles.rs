@@ -6,7 +6,7 @@ use raftbank_bank::base::{MAX_SERVERS, ServerId, Term, Time};
 use raftbank_bank::server::Fact;
 
 /// The maximum number of changes kept per server. If there are more, the older half is dropped.
-pub const CHANGES_MAX: usize = 2_048;
+pub(super) const CHANGES_MAX: usize = 2_048;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {

@@ -28,7 +28,7 @@ pub(super) struct Budget {
 
 impl Budget {
     /// Charges a world's last turn (one step or one action), and fails if a limit is exceeded.
-    pub fn charge(&mut self, world: &World) -> Result<(), RunError> {
+    pub(super) fn charge(&mut self, world: &World) -> Result<(), RunError> {
         let acted = world.actions().len() > self.actions;
         // A restart reads the server's whole disk, however short the action is.
         if acted {

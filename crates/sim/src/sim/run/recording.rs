@@ -27,19 +27,23 @@ pub(in crate::sim) enum TurnResult {
 
 impl<'a> Recording<'a> {
     /// Borrows the recording of a saved run.
-    pub fn of_run(run: &'a Run) -> Self {
+    pub(crate) fn of_run(run: &'a Run) -> Self {
         Self { actions: &run.actions, until: run.until, steps: run.steps }
     }
 
     /// Borrows the recording of a simulation so far.
-    pub fn of(simulation: &'a Simulation) -> Self {
+    pub(crate) fn of(simulation: &'a Simulation) -> Self {
         let world = simulation.world();
         Self { actions: world.actions(), until: world.now(), steps: world.steps() }
     }
 
     /// Replays the next turn on a simulation that is somewhere in this run, if it is due at or
     /// before `limit`.
-    pub fn turn(&self, simulation: &mut Simulation, limit: Time) -> Result<TurnResult, RunError> {
+    pub(crate) fn turn(
+        &self,
+        simulation: &mut Simulation,
+        limit: Time,
+    ) -> Result<TurnResult, RunError> {
         let world = simulation.world();
         match self.actions.get(world.actions().len()) {
             Some(next) if world.steps() < next.after_steps => step(simulation, next.at, limit),

@@ -26,7 +26,7 @@ const MINING_MARGIN: u64 = 21;
 const ELECTIONS: u64 = 20;
 
 impl Bounds {
-    pub fn of(config: &Config) -> Self {
+    pub(super) fn of(config: &Config) -> Self {
         let block = (1_000_000_u64 << config.difficulty) / config.attempts_per_second;
         let Config { network, disk_sync, heartbeat_interval, .. } = config;
         let silence = *heartbeat_interval + disk_sync.times(2) + network.delay_max;
@@ -41,7 +41,7 @@ impl Bounds {
     }
 
     /// Whether the settings let a leader stay in office. If not, no time limit applies.
-    pub fn is_steady(&self) -> bool {
+    pub(super) fn is_steady(&self) -> bool {
         self.is_steady
     }
 
@@ -52,31 +52,31 @@ impl Bounds {
 
     /// Returns the limit for answering this many simultaneous requests through any member: to that
     /// member, on to the leader, two replication rounds, the commit notice, and back.
-    pub fn answers(&self, requests: u64) -> Span {
+    pub(super) fn answers(&self, requests: u64) -> Span {
         self.trip.times(8) + self.heartbeat.times(2) + self.blocks(requests)
     }
 
     /// Returns the limit for a leadership transfer: the `TimeoutNow`, the votes, and the new
     /// leader's first block.
-    pub fn transfer(&self) -> Span {
+    pub(super) fn transfer(&self) -> Span {
         self.trip.times(6) + self.blocks(1)
     }
 
     /// Returns the limit for electing a new leader after the old one fails, allowing for split
     /// votes.
-    pub fn election(&self) -> Span {
+    pub(super) fn election(&self) -> Span {
         (self.election_timeout + self.trip.times(4)).times(ELECTIONS)
     }
 
     /// Returns the limit for a membership change: two blocks, perhaps a leadership transfer, and a
     /// new member that may need a message for each term and for every few blocks.
-    pub fn change(&self, height: Index, term: Term) -> Span {
+    pub(super) fn change(&self, height: Index, term: Term) -> Span {
         let messages = height.0 / 8 + term.0 + 16;
         self.answers(2) + self.transfer() + (self.trip.times(2) + self.heartbeat).times(messages)
     }
 
     /// Returns the time for messages and requests in flight to drain.
-    pub fn drain_time(&self) -> Span {
+    pub(super) fn drain_time(&self) -> Span {
         self.trip.times(4) + self.heartbeat.times(2)
     }
 }

@@ -23,12 +23,12 @@ pub(super) enum Closure {
 
 impl Closure {
     /// Classifies a world whose disks have just been damaged, or that has just started.
-    pub fn of(world: &World) -> Self {
+    pub(super) fn of(world: &World) -> Self {
         if is_too_damaged(world) { Self::Excused } else { Self::Forbidden }
     }
 
     /// Looks at a world that is about to be damaged. Returns whether to check it again afterwards.
-    pub fn before_damage(&mut self, world: &World) -> bool {
+    pub(super) fn before_damage(&mut self, world: &World) -> bool {
         if *self == Self::Forbidden && is_closed(world) {
             *self = Self::Unexcused;
         }
@@ -36,7 +36,7 @@ impl Closure {
     }
 
     /// Whether no leader can ever be elected again, although no damage was enough for that.
-    pub fn is_without_cause(self, world: &World) -> bool {
+    pub(super) fn is_without_cause(self, world: &World) -> bool {
         self != Self::Excused && is_closed(world)
     }
 }

@@ -29,7 +29,7 @@ pub(super) struct Damage {
 }
 
 impl Damage {
-    pub fn draw(seed: u64, config: &Config) -> Self {
+    pub(super) fn draw(seed: u64, config: &Config) -> Self {
         let mut rng = stream(seed, "damage");
         let rules = config.rules.without(Rule::Signatures);
         // In runs from before `RecordLogEnd`, servers cannot detect lost blocks.
@@ -41,11 +41,11 @@ impl Damage {
     }
 
     /// Returns a copy that draws from another seed.
-    pub fn with_seed(&self, seed: u64) -> Self {
+    pub(super) fn with_seed(&self, seed: u64) -> Self {
         Self { rng: stream(seed, "damage"), ..self.clone() }
     }
 
-    pub fn is_on(&self) -> bool {
+    pub(super) fn is_on(&self) -> bool {
         self.at_once > 0
     }
 

@@ -25,7 +25,7 @@ pub(super) struct Liars {
 }
 
 impl Liars {
-    pub fn draw(seed: u64, config: &Config) -> Self {
+    pub(super) fn draw(seed: u64, config: &Config) -> Self {
         let mut rng = stream(seed, "liars");
         let mut servers: Vec<ServerId> = config.server_ids().collect();
         let signs = config.rules.is_on(Rule::Signatures);
@@ -41,11 +41,11 @@ impl Liars {
         Self { rng, servers, tricks: if is_harmless { HARMLESS } else { &Trick::ALL } }
     }
 
-    pub fn none(seed: u64) -> Self {
+    pub(super) fn none(seed: u64) -> Self {
         Self { rng: stream(seed, "liars"), servers: Vec::new(), tricks: &[] }
     }
 
-    pub fn has_any(&self) -> bool {
+    pub(super) fn has_any(&self) -> bool {
         !self.servers.is_empty()
     }
 

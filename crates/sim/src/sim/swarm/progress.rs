@@ -77,7 +77,7 @@ pub(in crate::sim) struct ProgressChecks {
 }
 
 impl ProgressChecks {
-    pub fn first_breach(&self) -> Option<&(Breach, String)> {
+    pub(crate) fn first_breach(&self) -> Option<&(Breach, String)> {
         self.first.as_ref()
     }
 

@@ -34,7 +34,7 @@ pub(super) struct Elections {
 impl Elections {
     /// Checks one stage of an RPC. A vote is cast when the voter answers, but counts for the
     /// candidate only when the reply has returned.
-    pub fn observe(&mut self, call: &Call, stage: Stage, context: &mut Context) {
+    pub(super) fn observe(&mut self, call: &Call, stage: Stage, context: &mut Context) {
         let (term, is_vote) = (call.request.term, call.request.is_vote());
         if !is_vote && !call.request.is_append() {
             return;

@@ -67,22 +67,28 @@ struct Held {
 }
 
 impl Followers {
-    pub fn new(node_count: u8) -> Self {
+    pub(super) fn new(node_count: u8) -> Self {
         let logs = vec![Bounds::default(); node_count.into()];
         Self { logs, replicated: BTreeMap::new(), committable: None, highest_index: None }
     }
 
     /// Counts the servers, `leader` included, that may have its entry at `index`.
-    pub fn holders(&self, index: i64, term: Option<u32>, leader: Node) -> usize {
+    pub(super) fn holders(&self, index: i64, term: Option<u32>, leader: Node) -> usize {
         let was_sent = Some(index) <= self.highest_index;
         1 + self.others(leader).filter(|log| was_sent && log.may_have(index, term)).count()
     }
 
-    pub fn latest_replies(&self, leader: Node) -> impl Iterator<Item = EventId> {
+    pub(super) fn latest_replies(&self, leader: Node) -> impl Iterator<Item = EventId> {
         self.others(leader).filter_map(|log| log.latest_reply)
     }
 
-    pub fn observe(&mut self, call: &Call, stage: Stage, leaders: &Leaders, context: &mut Context) {
+    pub(super) fn observe(
+        &mut self,
+        call: &Call,
+        stage: Stage,
+        leaders: &Leaders,
+        context: &mut Context,
+    ) {
         let (sender, receiver) = (call.from.index(), call.to.index());
         match (stage, &call.request.kind) {
             // A server that sends an append leads that term, and one that gets a vote may lead it.

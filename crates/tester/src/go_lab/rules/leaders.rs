@@ -63,12 +63,12 @@ struct Commit {
 
 impl Leaders {
     /// Returns the entry at `index` in the log of a term's leader, if that has shown it.
-    pub fn position(&self, leader_term: u32, index: i64) -> Option<Position> {
+    pub(super) fn position(&self, leader_term: u32, index: i64) -> Option<Position> {
         self.shown(leader_term, index).map(|shown| Position { index, term: shown.term })
     }
 
     /// Checks an append when it is sent: first its entries, and then its commit index.
-    pub fn send(&mut self, call: &Call, followers: &Followers, context: &mut Context) {
+    pub(super) fn send(&mut self, call: &Call, followers: &Followers, context: &mut Context) {
         let Some(append) = call.request.append() else { return };
         // Some leaders resend a request without a pause, so only its first two sendings are
         // examined. The first may contradict another request. The second is compared with the

@@ -247,7 +247,7 @@ pub(super) struct Numbering {
 }
 
 impl Numbering {
-    pub fn of(recording: &Recording) -> Self {
+    pub(super) fn of(recording: &Recording) -> Self {
         let appends = || recording.calls.iter().filter_map(|call| call.request.append());
         let with_entries = appends().filter(|append| !append.entries.is_empty());
         let empty = with_entries.map(|append| append.previous.index).min();
@@ -266,7 +266,7 @@ impl Numbering {
     }
 
     /// Returns the index of the last committed entry, if there is one.
-    pub fn committed(self, append: &Append) -> Option<i64> {
+    pub(super) fn committed(self, append: &Append) -> Option<i64> {
         append.commit.map(|index| index - self.commit_excess).filter(|index| *index > self.empty)
     }
 

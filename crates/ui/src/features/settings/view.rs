@@ -11,7 +11,6 @@ use crate::text::prose::estimate;
 use raftbank_bank::base::{MAX_SERVERS, Rules, Span};
 use raftbank_bank::chain::MAX_DIFFICULTY;
 use raftbank_sim::sim::{Chaos, LoadRate};
-use raftbank_text::thousands;
 
 const SERVERS: [&str; MAX_SERVERS as usize] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 

@@ -36,7 +36,7 @@ pub(crate) fn leader(world: &World, needs: Needs) -> Option<&Server> {
     leader_in(world, &world.view(), needs)
 }
 
-/// Like [`leader`], for a caller that already has the world's view.
+/// Like [`leader()`], for a caller that already has the world's view.
 pub(crate) fn leader_in<'a>(
     world: &'a World,
     view: &ClusterView,

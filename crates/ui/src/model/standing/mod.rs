@@ -4,7 +4,7 @@
 //! # Who leads?
 //!
 //! Several servers may think that they lead, and one that does may be unable to commit. So
-//! [`leader`] is told what the caller [`Needs`]. A [`Headline`] says why there is no such leader, and
+//! [`leader()`] is told what the caller [`Needs`]. A [`Headline`] says why there is no such leader, and
 //! which members take no part. [`Awaited`] says what time would still bring.
 //!
 //! # Which chain is the bank's?

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// Receipts and server disks saved from the page, or the files of 'raftbank run --evidence'. A
     /// folder stands for the .json files in it and below it, and '-' reads standard input.
     #[arg(required = true, value_name = "FILE")]
@@ -33,7 +33,7 @@ pub struct Arguments {
 
 /// Audits files. The exit code is 0 if they verify and agree, 1 if they contradict each other, and
 /// 2 if the evidence cannot tell.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     let mut inputs: Vec<_> = arguments.files.iter().flat_map(|path| read_all(path)).collect();
     // JSON results must keep the order of the arguments.
     if !arguments.json {

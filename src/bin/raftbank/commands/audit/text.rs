@@ -14,7 +14,7 @@ const SCREEN_LINES: usize = 20;
 const FAILURES_SHOWN: usize = 3;
 
 /// Returns the report's first line: the verdict, or the reason why there is none.
-pub fn headline(report: &Report) -> String {
+pub(super) fn headline(report: &Report) -> String {
     let all = report.files.len();
     let failed = report.files.iter().filter(|file| file.is_err()).count();
     let why = match report.verdict() {
@@ -35,7 +35,7 @@ pub fn headline(report: &Report) -> String {
 }
 
 /// Formats the report. `names` has the name of each of its files, and `shows_all` lifts the limits.
-pub fn render(names: &[String], report: &Report, shows_all: bool) -> String {
+pub(super) fn render(names: &[String], report: &Report, shows_all: bool) -> String {
     let mut text = Text { lines: vec![headline(report)], shows_all };
     if report.verdict() == Verdict::Broken {
         text.lines.push(Report::SHARED_KEYS.to_owned());

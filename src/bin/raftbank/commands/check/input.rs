@@ -10,7 +10,7 @@ use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 const PIECE_BYTES: usize = 1 << 20;
 
 #[derive(Debug, thiserror::Error)]
-pub enum Error {
+pub(super) enum Error {
     #[error("{}: {}", source::name(.0), .1)]
     Find(PathBuf, FindError),
     #[error("{}: {}", source::name(.0), .1)]
@@ -22,7 +22,7 @@ pub enum Error {
 }
 
 impl Error {
-    pub fn unusable(paths: &[PathBuf], why: Unusable) -> Self {
+    pub(super) fn unusable(paths: &[PathBuf], why: Unusable) -> Self {
         let name = match paths {
             [path] => source::name(path),
             paths => format!("{} files", paths.len()),
@@ -32,10 +32,10 @@ impl Error {
 }
 
 /// The files to read, with folders and file patterns expanded in name order.
-pub struct Inputs(Vec<PathBuf>);
+pub(super) struct Inputs(Vec<PathBuf>);
 
 impl Inputs {
-    pub fn find(paths: &[PathBuf]) -> Result<Self, Error> {
+    pub(super) fn find(paths: &[PathBuf]) -> Result<Self, Error> {
         let mut inputs = Vec::new();
         for path in paths {
             let found = files::find(path, None);
@@ -60,7 +60,7 @@ impl Inputs {
     }
 
     /// Parses all files as one log. Each is read in pieces, so that a huge one is never held whole.
-    pub fn read(&self, options: &Options) -> Result<Log, Error> {
+    pub(super) fn read(&self, options: &Options) -> Result<Log, Error> {
         let mut set = FileSet::new(options);
         let mut piece = vec![0; PIECE_BYTES];
         for (path, name) in self.0.iter().zip(self.names()) {
@@ -82,7 +82,7 @@ impl Inputs {
 
     /// Returns the files to serve to the page: the logs under numbers, and an index with their
     /// names and the options.
-    pub fn for_page(&self, options: &Options) -> Result<Vec<(String, Vec<u8>)>, Error> {
+    pub(super) fn for_page(&self, options: &Options) -> Result<Vec<(String, Vec<u8>)>, Error> {
         let patterns: Vec<_> = options.patterns.iter().map(Pattern::to_string).collect();
         let index = json!({ "files": self.names(), "words": options.words, "patterns": patterns });
         let mut files = vec![("index.json".to_owned(), index.to_string().into_bytes())];
@@ -100,7 +100,7 @@ impl Inputs {
 }
 
 /// Reads the file of `--patterns`.
-pub fn patterns(path: &Path) -> Result<Vec<Pattern>, Error> {
+pub(super) fn patterns(path: &Path) -> Result<Vec<Pattern>, Error> {
     let text = source::read_file(path).map_err(|error| Error::Read(path.to_owned(), error))?;
     Pattern::parse_all(&text).map_err(|error| Error::Pattern(path.to_owned(), error))
 }

@@ -11,7 +11,7 @@ use raftbank::logs::{
 };
 use serde_json::{Value, json};
 
-pub fn render(analysis: &Analysis) -> String {
+pub(super) fn render(analysis: &Analysis) -> String {
     let report = &analysis.report;
     let log = &report.log;
     let promises = report.verdicts.iter().map(|verdict| {

@@ -19,7 +19,7 @@ use std::process::ExitCode;
 const CANNOT_TELL: u8 = 2;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// Logs or folders of logs, plain or in gzip; '-' reads standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -49,7 +49,7 @@ pub struct Arguments {
 
 /// The exit code is 0 if all checkable invariants held, 1 if one was violated, and 2 if nothing
 /// could be checked or the log is beyond a limit.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     run(arguments).unwrap_or_else(|error| {
         errln!("{error}");
         ExitCode::from(CANNOT_TELL)
@@ -81,7 +81,7 @@ fn run(arguments: &Arguments) -> Result<ExitCode, Error> {
 }
 
 /// Returns the exit code for a verdict. `raftbank test` uses the same codes.
-pub fn exit_code(outcome: Outcome) -> ExitCode {
+pub(super) fn exit_code(outcome: Outcome) -> ExitCode {
     ExitCode::from(match outcome {
         Outcome::Holds => 0,
         Outcome::Broken => 1,

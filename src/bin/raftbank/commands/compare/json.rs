@@ -5,7 +5,7 @@ use raftbank::base::{Span, Time};
 use raftbank::nakamoto::{Balances, Comparison, Record};
 use serde_json::{Map, Value, json};
 
-pub fn report(comparison: &Comparison) -> Value {
+pub(super) fn report(comparison: &Comparison) -> Value {
     let settings = comparison.settings();
     let end = comparison.now();
     let skipped = (comparison.skipped().iter())

@@ -21,7 +21,7 @@ use std::num::NonZeroUsize;
 use std::process::ExitCode;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// Whatever 'raftbank run' takes: a run, a link, a scenario, a lesson's name or '-'. Or a
     /// prepared run: double_spend, short_double_spend, three_down or calm_network.
     #[arg(value_name = "RUN")]
@@ -46,7 +46,7 @@ pub struct Arguments {
     json: bool,
 }
 
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     // A wrong flag is reported first, and without the name of the file.
     let result = match arguments.settings(Settings::default()) {
         Ok(_) => {

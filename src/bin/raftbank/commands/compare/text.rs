@@ -13,7 +13,7 @@ const LISTED_MAX: usize = 10;
 const COLUMN_MIN: usize = 15;
 
 /// Prints the settings, both sides' figures, and the lists of what differed.
-pub fn print(comparison: &Comparison) {
+pub(super) fn print(comparison: &Comparison) {
     let settings = comparison.settings();
     let end = comparison.now();
     let sides = [("Raft", comparison.raft()), (settings.protocol().title(), comparison.other())];

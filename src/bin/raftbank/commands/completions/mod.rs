@@ -20,12 +20,12 @@ fn names_for(command: &Command) -> Option<Vec<&'static str>> {
 }
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// The shell. Elvish and PowerShell complete only commands and flags.
     shell: Shell,
 }
 
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     terminal::print(&script(arguments.shell));
     ExitCode::SUCCESS
 }

@@ -12,7 +12,7 @@ use raftbank_lab::{
 };
 use serde_json::{Map, Value, json};
 
-pub fn answers(exercise: &Exercise) -> Value {
+pub(super) fn answers(exercise: &Exercise) -> Value {
     let Exercise { logs, givens, .. } = exercise;
     let layout = logs.layout();
     let election = Election::new(logs, &givens.down);

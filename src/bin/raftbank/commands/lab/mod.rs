@@ -26,7 +26,7 @@ use std::process::ExitCode;
 const BAD_INPUT: u8 = 2;
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// Each server's log, such as "1 1 2" or "S1: 1.1 1.2 2.3 (leader)"; "" is an empty log. Or the
     /// link of an exercise, or a file with a table of logs; '-' reads standard input.
     #[arg(required = true, value_name = "LOG")]
@@ -134,7 +134,7 @@ struct Exercise {
 }
 
 /// The exit code is 0 whatever the answers are, and 2 for bad input.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     let answers = match Exercise::solve(arguments) {
         Ok(exercise) if arguments.json => json::answers(&exercise).to_string(),
         Ok(exercise) => text::answers(&exercise, &question::in_order(arguments, &exercise)),

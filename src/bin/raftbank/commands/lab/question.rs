@@ -4,7 +4,7 @@ use super::{Arguments, Exercise};
 use raftbank_lab::Question;
 
 /// Returns all questions: those that the flags ask, then that of the link, and then the others.
-pub fn in_order(arguments: &Arguments, exercise: &Exercise) -> [Question; 6] {
+pub(super) fn in_order(arguments: &Arguments, exercise: &Exercise) -> [Question; 6] {
     // `--leader` comes last, because the flags above it need a leader for their own questions.
     let has_follower = arguments.follower.is_some();
     let by_flag = [

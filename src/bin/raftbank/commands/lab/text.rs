@@ -7,7 +7,7 @@ use raftbank::base::Index;
 use raftbank_lab::{Election, Logs, Occurrence, Repair, Round, Safety, words};
 
 /// Shows how the logs were read, and answers the questions in the given order.
-pub fn answers(exercise: &Exercise, questions: &[Question]) -> String {
+pub(super) fn answers(exercise: &Exercise, questions: &[Question]) -> String {
     let Exercise { logs, givens, .. } = exercise;
     let mut lines: Vec<_> = exercise.reading.iter().map(|(_, text)| text.clone()).collect();
     lines.extend(table(logs));

@@ -18,7 +18,7 @@ enum Report {
 
 /// Searches for `budget` steps from each seed, and prints the results. Returns true if nothing was
 /// found. A search can take hours, so Ctrl-C, `--first` and `--minutes` also end those in progress.
-pub fn search(arguments: &Arguments, budget: u64, interrupt: &Interrupt) -> bool {
+pub(super) fn search(arguments: &Arguments, budget: u64, interrupt: &Interrupt) -> bool {
     let workers = Workers::new(arguments, interrupt);
     let search_from = |seed, report: &dyn Fn(Report)| {
         let mut search = DeepSearch::new(seed, arguments.rules());

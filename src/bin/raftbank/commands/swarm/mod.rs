@@ -29,7 +29,7 @@ use workers::Workers;
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 
 #[derive(Args)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// The seeds to run, the second one not included, as in 0..200.
     #[arg(long, value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Seeds,
@@ -94,13 +94,13 @@ impl Arguments {
 
 /// A half-open range of seeds.
 #[derive(Clone, Copy)]
-pub struct Seeds {
+pub(super) struct Seeds {
     pub first: u64,
     pub end: u64,
 }
 
 #[derive(Debug, thiserror::Error)]
-pub enum ArgumentError {
+pub(super) enum ArgumentError {
     #[error("write a number from 0 to {}", Revision::CURRENT)]
     Revision,
     #[error("write two numbers, as in 0..200")]
@@ -116,7 +116,7 @@ fn parse_revision(text: &str) -> Result<Revision, ArgumentError> {
     revision.ok_or(ArgumentError::Revision)
 }
 
-pub fn parse_seeds(text: &str) -> Result<Seeds, ArgumentError> {
+pub(super) fn parse_seeds(text: &str) -> Result<Seeds, ArgumentError> {
     let (first, end) = text.split_once("..").ok_or(ArgumentError::NotARange)?;
     let number = |text: &str| text.parse().map_err(|_| ArgumentError::Seed(text.to_owned()));
     let seeds = Seeds { first: number(first)?, end: number(end)? };
@@ -128,7 +128,7 @@ pub fn parse_seeds(text: &str) -> Result<Seeds, ArgumentError> {
 
 /// Runs the seeds. The exit code is 1 if one failed or, with `--prove`, if switching a rule off
 /// caused no violation.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     report_panics(arguments.json);
     let interrupt = Interrupt::catch();
     let passed = if arguments.prove {

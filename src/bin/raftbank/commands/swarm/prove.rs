@@ -12,7 +12,7 @@ use raftbank::sim::swarm::{Failure, Options};
 const HEADING: [&str; 6] = ["rule", "seeds", "violated", "actions", "events", "servers"];
 
 /// Prints a row for each safety rule. Returns true if a violation was found for all of them.
-pub fn prove(arguments: &Arguments, interrupt: &Interrupt) -> bool {
+pub(super) fn prove(arguments: &Arguments, interrupt: &Interrupt) -> bool {
     let rules = safety_rules();
     let widths = widths(&rules, arguments.seeds.end - arguments.seeds.first);
     outln!("{}", columns::line(&HEADING, &widths));

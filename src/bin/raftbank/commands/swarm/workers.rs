@@ -8,20 +8,20 @@ use std::sync::mpsc::channel;
 use std::thread;
 use std::time::{Duration, Instant};
 
-pub struct Workers<'a> {
+pub(super) struct Workers<'a> {
     arguments: &'a Arguments,
     interrupt: &'a Interrupt,
     is_stopped: AtomicBool,
 }
 
 impl<'a> Workers<'a> {
-    pub fn new(arguments: &'a Arguments, interrupt: &'a Interrupt) -> Self {
+    pub(super) fn new(arguments: &'a Arguments, interrupt: &'a Interrupt) -> Self {
         Self { arguments, interrupt, is_stopped: AtomicBool::new(false) }
     }
 
     /// Calls `run_seed` for each seed, in parallel. Whatever it reports is passed to `receive`, on
     /// the calling thread.
-    pub fn run<T: Send>(
+    pub(super) fn run<T: Send>(
         &self,
         run_seed: impl Fn(u64, &dyn Fn(T)) + Sync,
         mut receive: impl FnMut(T),
@@ -60,12 +60,12 @@ impl<'a> Workers<'a> {
     }
 
     /// Starts no further seed.
-    pub fn stop(&self) {
+    pub(super) fn stop(&self) {
         self.is_stopped.store(true, Ordering::Relaxed);
     }
 
     /// Whether the work was stopped, has run out of time, or got a Ctrl-C.
-    pub fn must_stop(&self) -> bool {
+    pub(super) fn must_stop(&self) -> bool {
         self.is_stopped.load(Ordering::Relaxed) || self.interrupt.has_come()
     }
 }

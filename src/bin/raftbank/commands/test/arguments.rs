@@ -26,7 +26,7 @@ const HOUR: Span = Span::secs(3600);
 const MAELSTROM: &str = "Maelstrom's flags";
 
 #[derive(Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The command that starts one node, after '--'. With --go-test, flags for 'go test'.
     #[arg(required_unless_present_any = ["bin", "init", "go_test"])]
     command: Vec<OsString>,

@@ -18,7 +18,7 @@ const STEP_TIMEOUT: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// A process for each node, which is kept from run to run because starting one is slow.
-pub struct Pool<'a> {
+pub(super) struct Pool<'a> {
     program: Program<'a>,
     /// Whether each start of a node gets a new process. Otherwise a second `init` resets the old
     /// one.
@@ -29,12 +29,12 @@ pub struct Pool<'a> {
 }
 
 impl<'a> Pool<'a> {
-    pub fn new(program: Program<'a>, is_fresh: bool) -> Self {
+    pub(super) fn new(program: Program<'a>, is_fresh: bool) -> Self {
         Self { program, is_fresh, processes: BTreeMap::new(), step: (Instant::now(), STEP_TIMEOUT) }
     }
 
     /// Ends the processes, which a failed run may have left in the middle of a step.
-    pub fn clear(&mut self) {
+    pub(super) fn clear(&mut self) {
         self.processes.clear();
     }
 

@@ -17,7 +17,7 @@ mod search;
 mod shrink_limit;
 mod summary;
 
-pub use arguments::Arguments;
+pub(super) use arguments::Arguments;
 
 use crate::commands::check::exit_code;
 use crate::commands::serve;
@@ -62,7 +62,7 @@ enum Error {
 }
 
 /// The exit code is 0 if all runs passed, 1 if one failed, and 2 if there is no verdict.
-pub fn main(arguments: &Arguments) -> ExitCode {
+pub(super) fn main(arguments: &Arguments) -> ExitCode {
     let result = match arguments.init {
         Some(starter) => init(starter),
         None if arguments.go_test => go_lab::test(arguments),

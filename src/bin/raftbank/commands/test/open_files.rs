@@ -21,13 +21,13 @@ const FILES_PER_START: usize = 5;
     "the nodes of one run need {needed} open files, but the limit leaves room for only {free}. \
      Raise the hard limit (ulimit -Hn), or use fewer nodes"
 )]
-pub struct TooFewFiles {
+pub(super) struct TooFewFiles {
     needed: usize,
     free: usize,
 }
 
 /// Raises the limit, and returns how many of these jobs fit within it: at least one.
-pub fn make_room(jobs: usize, node_count: u8) -> Result<usize, TooFewFiles> {
+pub(super) fn make_room(jobs: usize, node_count: u8) -> Result<usize, TooFewFiles> {
     raise_limit();
     let needed = FILES_PER_NODE * usize::from(node_count) + FILES_PER_START;
     match count_free(jobs * needed) {

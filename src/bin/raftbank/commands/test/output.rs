@@ -16,7 +16,7 @@ use std::path::Path;
 /// A longer plan is left to its file.
 const MAX_ITEMS_SHOWN: usize = 20;
 
-pub fn text(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
+pub(super) fn text(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
     let mut paragraphs = match (&summary.found, &summary.doubt) {
         (Some(found), _) => vec![failure(found), plan(found)],
         (None, Some(doubt)) if summary.runs == 0 => vec![format!("Cannot tell: {doubt}.\n")],
@@ -151,7 +151,7 @@ fn line(label: &str, items: impl Iterator<Item = impl Into<String>>) -> String {
     if items.is_empty() { String::new() } else { format!("{label}: {}.\n", items.join(", ")) }
 }
 
-pub fn json(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
+pub(super) fn json(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
     let outcome = summary.outcome();
     let limit =
         |limit: &Limit| limit.get().map(|(runs, why)| json!({ "runs": runs, "reason": why }));
@@ -204,7 +204,7 @@ fn failure_json(found: &Found, files: Option<&Files>, command: &[OsString]) -> V
     })
 }
 
-pub fn error_json(error: &Error) -> String {
+pub(super) fn error_json(error: &Error) -> String {
     let verdict = Outcome::CannotTell.name();
     format!("{}\n", json!({ "verdict": verdict, "ok": false, "reason": error.to_string() }))
 }
@@ -216,7 +216,7 @@ fn repeat_command(found: &Found, files: &Files, command: &[OsString]) -> String 
 }
 
 /// Quotes a word for a shell.
-pub fn quote(word: impl AsRef<Path>) -> String {
+pub(super) fn quote(word: impl AsRef<Path>) -> String {
     let word = word.as_ref().to_string_lossy();
     shlex::try_quote(&word).expect("an argument has no zero byte").into_owned()
 }

@@ -17,7 +17,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 use std::{env, thread};
 
-pub const INIT_TIMEOUT: Duration = Duration::from_secs(10);
+pub(super) const INIT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A shell script that leads the node's process group, and kills the group when its own input
 /// closes. That happens however this program ends, even by SIGKILL.
@@ -39,7 +39,7 @@ const LAST_NOTES: usize = 12;
 const EXIT_POLLS: u32 = 100;
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-pub struct Process {
+pub(super) struct Process {
     node: Node,
     child: Child,
     _group: Group,
@@ -53,7 +53,7 @@ pub struct Process {
 }
 
 /// A process group that is killed when this value is dropped, or this program ends.
-pub struct Group(Child);
+pub(super) struct Group(Child);
 
 /// One output stream of a node, with the bytes that have been read but not yet taken as lines.
 struct Pipe {
@@ -67,7 +67,7 @@ struct Pipe {
 }
 
 /// Waits until a pipe of one of these processes is ready, and reads or writes it once.
-pub fn exchange(processes: &mut [Process], timeout: Duration) -> io::Result<()> {
+pub(super) fn exchange(processes: &mut [Process], timeout: Duration) -> io::Result<()> {
     // `owners` has the process and the stream of each descriptor: 0 for its input, 1 for its output
     // and 2 for its notes. An input is watched only while something waits to be written.
     let mut fds = Vec::with_capacity(3 * processes.len());
@@ -101,7 +101,7 @@ pub fn exchange(processes: &mut [Process], timeout: Duration) -> io::Result<()> 
 }
 
 impl Process {
-    pub fn spawn(
+    pub(super) fn spawn(
         node: Node,
         Program { command, logs_stderr, .. }: Program,
     ) -> Result<Self, RunError> {
@@ -131,7 +131,7 @@ impl Process {
     }
 
     /// Queues a line for the node, and writes as much as its pipe takes.
-    pub fn write(&mut self, line: &str) {
+    pub(super) fn write(&mut self, line: &str) {
         if self.unwritten.len() < MAX_UNREAD_INPUT_BYTES {
             self.unwritten.extend(line.as_bytes());
         }
@@ -148,7 +148,7 @@ impl Process {
     }
 
     /// The next line of the standard output that has been read already.
-    pub fn next_line(&mut self) -> Result<Option<String>, RunError> {
+    pub(super) fn next_line(&mut self) -> Result<Option<String>, RunError> {
         let line = self.stdout.next_line();
         if line.as_ref().map_or(self.stdout.unfinished_bytes(), String::len) > MAX_LINE_BYTES {
             return Err(RunError::LongLine(self.node));
@@ -157,7 +157,7 @@ impl Process {
     }
 
     /// Reads the standard error once, and keeps its complete lines as notes.
-    pub fn read_notes(&mut self) -> io::Result<()> {
+    pub(super) fn read_notes(&mut self) -> io::Result<()> {
         self.stderr.fill()?;
         while let Some(line) = self.stderr.next_line() {
             if self.logs_stderr {
@@ -177,25 +177,25 @@ impl Process {
     }
 
     /// The lines of the standard error since the last call.
-    pub fn take_notes(&mut self) -> Vec<String> {
+    pub(super) fn take_notes(&mut self) -> Vec<String> {
         std::mem::take(&mut self.new_notes)
     }
 
-    pub fn last_notes(&self) -> Vec<String> {
+    pub(super) fn last_notes(&self) -> Vec<String> {
         self.last_notes.iter().cloned().collect()
     }
 
-    pub fn has_closed_output(&self) -> bool {
+    pub(super) fn has_closed_output(&self) -> bool {
         self.stdout.file.is_none()
     }
 
     /// Whether the process has exited. Its output can still be open, if a child process holds it.
-    pub fn has_exited(&mut self) -> bool {
+    pub(super) fn has_exited(&mut self) -> bool {
         matches!(self.child.try_wait(), Ok(Some(_)))
     }
 
     /// Describes a node that has ended, or has been silent for so long.
-    pub fn failure(&mut self, waited: Duration) -> io::Result<NodeFailure> {
+    pub(super) fn failure(&mut self, waited: Duration) -> io::Result<NodeFailure> {
         for _ in 0..EXIT_POLLS {
             self.read_notes()?;
             if !self.has_closed_output() || self.has_exited() {
@@ -227,19 +227,19 @@ impl Drop for Process {
 }
 
 impl Group {
-    pub fn spawn() -> io::Result<Self> {
+    pub(super) fn spawn() -> io::Result<Self> {
         let mut guard = Command::new("/bin/sh");
         guard.args(["-c", GUARD_SCRIPT]).process_group(0);
         guard.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
         guard.spawn().map(Self)
     }
 
-    pub fn id(&self) -> i32 {
+    pub(super) fn id(&self) -> i32 {
         Pid::from_child(&self.0).as_raw_pid()
     }
 
     /// Does to the group what Ctrl-C would. An error means that it is gone already.
-    pub fn interrupt(&self) {
+    pub(super) fn interrupt(&self) {
         let _ = kill_process_group(Pid::from_child(&self.0), Signal::INT);
     }
 }

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 const HEAD_BYTES: u64 = 512;
 
 #[derive(Clone, Copy)]
-pub struct Program<'a> {
+pub(super) struct Program<'a> {
     pub command: &'a [OsString],
     /// Whether its standard error is copied to ours.
     pub logs_stderr: bool,
@@ -48,17 +48,17 @@ enum Obstacle {
 }
 
 impl Program<'_> {
-    pub fn is_interrupted(self) -> bool {
+    pub(super) fn is_interrupted(self) -> bool {
         self.interrupt.is_some_and(Interrupt::has_come)
     }
 
     /// Fails after Ctrl-C, to abandon a run.
-    pub fn check_interrupt(self) -> io::Result<()> {
+    pub(super) fn check_interrupt(self) -> io::Result<()> {
         if self.is_interrupted() { Err(ErrorKind::Interrupted.into()) } else { Ok(()) }
     }
 
     /// Replaces the error of a program that did not start by its cause, if the file shows one.
-    pub fn explain(self, error: RunError) -> RunError {
+    pub(super) fn explain(self, error: RunError) -> RunError {
         let name = Path::new(&self.command[0]);
         let obstacle = match &error {
             RunError::Spawn { cause, .. } => spawn_obstacle(name, cause),

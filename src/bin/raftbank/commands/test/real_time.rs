@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 const POLL_INTERVAL_MS: u64 = 20;
 
 /// Runs a plan to its end, or until Ctrl-C, and checks what has happened by then.
-pub fn run(plan: &Plan, program: Program) -> Result<Report, RunError> {
+pub(super) fn run(plan: &Plan, program: Program) -> Result<Report, RunError> {
     let nodes = Node::first(plan.node_count());
     let processes = nodes.clone().map(|node| Process::spawn(node, program));
     let mut cluster =

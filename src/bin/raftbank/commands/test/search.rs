@@ -27,7 +27,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The extent of a search.
-pub struct Scope {
+pub(super) struct Scope {
     pub seeds: Range<u64>,
     /// No seed begins after this time.
     pub time_limit: Option<Duration>,
@@ -39,7 +39,7 @@ pub struct Scope {
 /// The result of one run: its report, and everything that the nodes wrote in lockstep.
 type Run = Result<(Report, Transcript), RunError>;
 
-pub struct Tester<'a> {
+pub(super) struct Tester<'a> {
     program: Program<'a>,
     summary: Summary,
     /// Whether the node keeps state across an `init`, so that each start needs a new process.
@@ -47,19 +47,23 @@ pub struct Tester<'a> {
 }
 
 impl<'a> Tester<'a> {
-    pub fn new(command: &'a [OsString], logs_stderr: bool, interrupt: &'a Interrupt) -> Self {
+    pub(super) fn new(
+        command: &'a [OsString],
+        logs_stderr: bool,
+        interrupt: &'a Interrupt,
+    ) -> Self {
         let program = Program { command, logs_stderr, interrupt: Some(interrupt) };
         Self { program, summary: Summary::default(), needs_fresh: false }
     }
 
     /// Runs one saved plan in new processes, without shrinking it.
-    pub fn replay(mut self, plan: &Plan) -> Result<Summary, Error> {
+    pub(super) fn replay(mut self, plan: &Plan) -> Result<Summary, Error> {
         let result = self.run_replay(plan);
         self.finish(result)
     }
 
     /// Runs seeds until a failure is confirmed, or the seeds or the time are used up.
-    pub fn search(mut self, settings: Settings, scope: &Scope) -> Result<Summary, Error> {
+    pub(super) fn search(mut self, settings: Settings, scope: &Scope) -> Result<Summary, Error> {
         let result = self.run_search(settings, scope);
         self.finish(result)
     }

@@ -11,7 +11,7 @@ const MAX_ATTEMPTS_IN_NEW_PROCESSES: u32 = 100;
 const MAX_HANGS: u32 = 5;
 
 /// The attempts that have been spent on shrinking one failure.
-pub struct ShrinkLimit {
+pub(super) struct ShrinkLimit {
     max_attempts: u32,
     attempts: u32,
     hangs: u32,
@@ -19,14 +19,14 @@ pub struct ShrinkLimit {
 }
 
 impl ShrinkLimit {
-    pub fn new(needs_new_processes: bool) -> Self {
+    pub(super) fn new(needs_new_processes: bool) -> Self {
         let max_attempts =
             if needs_new_processes { MAX_ATTEMPTS_IN_NEW_PROCESSES } else { MAX_ATTEMPTS };
         Self { max_attempts, attempts: 0, hangs: 0, has_refused: false }
     }
 
     /// Counts an attempt, or returns false if no more are allowed.
-    pub fn begin_attempt(&mut self) -> bool {
+    pub(super) fn begin_attempt(&mut self) -> bool {
         if self.attempts >= self.max_attempts || self.hangs >= MAX_HANGS {
             self.has_refused = true;
             return false;
@@ -35,12 +35,12 @@ impl ShrinkLimit {
         true
     }
 
-    pub fn count_hang(&mut self) {
+    pub(super) fn count_hang(&mut self) {
         self.hangs += 1;
     }
 
     /// Returns the number of attempts that were made, if the limit cut shrinking short.
-    pub fn stopped_after(&self) -> Option<u32> {
+    pub(super) fn stopped_after(&self) -> Option<u32> {
         self.has_refused.then_some(self.attempts)
     }
 }

@@ -12,7 +12,7 @@ const JOINED_LINES: &str = "A node wrote several messages into one line, which w
     would refuse it: let one thread write at a time, with the line feed.";
 
 #[derive(Default)]
-pub struct Summary {
+pub(super) struct Summary {
     pub found: Option<Found>,
     /// The reason why there is no verdict, if no failure was found.
     pub doubt: Option<String>,
@@ -48,13 +48,13 @@ pub struct Summary {
 
 /// The runs in which less was checked, and the first reason.
 #[derive(Default)]
-pub struct Limit {
+pub(super) struct Limit {
     pub runs: usize,
     pub reason: Option<String>,
 }
 
 /// A failure, with the plan that causes it.
-pub struct Found {
+pub(super) struct Found {
     pub failure: Failure,
     pub plan: Plan,
     pub seed: Option<u64>,
@@ -71,14 +71,14 @@ impl Limit {
     }
 
     /// Returns the number of runs and the reason, if any run was limited.
-    pub fn get(&self) -> Option<(usize, &str)> {
+    pub(super) fn get(&self) -> Option<(usize, &str)> {
         let reason = self.reason.as_deref()?;
         (self.runs > 0).then_some((self.runs, reason))
     }
 }
 
 impl Summary {
-    pub fn outcome(&self) -> Outcome {
+    pub(super) fn outcome(&self) -> Outcome {
         match (&self.found, &self.doubt) {
             (Some(_), _) => Outcome::Broken,
             (None, Some(_)) => Outcome::CannotTell,
@@ -87,7 +87,7 @@ impl Summary {
     }
 
     /// Withholds the verdict if faults were asked for and none took effect.
-    pub fn require_effect(&mut self, is_single_node: bool) {
+    pub(super) fn require_effect(&mut self, is_single_node: bool) {
         let hint = match self.faults[..] {
             [] => return,
             _ if !self.effects.is_empty() => return,
@@ -101,7 +101,7 @@ impl Summary {
     }
 
     /// Adds the report of one run to the totals.
-    pub fn add(&mut self, plan: &Plan, report: &Report) {
+    pub(super) fn add(&mut self, plan: &Plan, report: &Report) {
         self.runs += 1;
         self.steps += report.steps;
         self.requests += report.requests;

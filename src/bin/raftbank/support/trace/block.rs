@@ -11,7 +11,7 @@ use raftbank::trace::EventKind;
 use serde::Serialize;
 
 #[derive(Serialize)]
-pub struct Block {
+pub(super) struct Block {
     height: u64,
     term: u64,
     hash: Hash,
@@ -29,7 +29,7 @@ struct Executed {
 }
 
 /// The block that an event is about.
-pub fn of_event(what: &EventKind) -> Option<Block> {
+pub(super) fn of_event(what: &EventKind) -> Option<Block> {
     let EventKind::Server(_, fact) = what else { return None };
     match fact {
         Fact::Mined { block, .. } | Fact::Appended(block) | Fact::Applied { block, .. } => {
@@ -53,7 +53,7 @@ fn of_chain(block: &chain::Block) -> Block {
 }
 
 /// The height that an event names without a block.
-pub fn height_of(what: &EventKind) -> Option<u64> {
+pub(super) fn height_of(what: &EventKind) -> Option<u64> {
     let EventKind::Server(_, fact) = what else { return None };
     match fact {
         Fact::MiningBegan { height, .. }

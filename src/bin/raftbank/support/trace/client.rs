@@ -9,7 +9,7 @@ use raftbank::trace::EventKind;
 use serde::Serialize;
 
 #[derive(Serialize)]
-pub struct Client {
+pub(super) struct Client {
     /// `submitted`, `resent`, `busy`, `answered` or `ignored`.
     event: &'static str,
     request: RequestId,
@@ -24,7 +24,7 @@ pub struct Client {
 }
 
 /// Returns the client data of an event, if it is a client event.
-pub fn of_event(what: &EventKind) -> Option<Client> {
+pub(super) fn of_event(what: &EventKind) -> Option<Client> {
     let EventKind::Client(_, event) = what else { return None };
     let plain =
         |event, request, server| Client { event, request, server, operation: None, verdict: None };

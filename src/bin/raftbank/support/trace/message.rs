@@ -13,7 +13,7 @@ use serde::Serialize;
 
 /// A message, with whichever Raft fields its type has.
 #[derive(Default, Serialize)]
-pub struct Message {
+pub(super) struct Message {
     id: u64,
     #[serde(rename = "type")]
     kind: &'static str,
@@ -47,7 +47,7 @@ pub struct Message {
     reply: Option<Reply>,
 }
 
-pub fn message(envelope: &Envelope) -> Message {
+pub(super) fn message(envelope: &Envelope) -> Message {
     let content = match &*envelope.packet {
         Packet::Raft(message, _) => of_raft(message),
         Packet::Request(request) | Packet::Relay { request, .. } => {

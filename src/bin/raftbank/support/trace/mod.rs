@@ -45,7 +45,7 @@ struct Line {
 }
 
 /// Prints the events after `seen`, with the servers as they are now.
-pub fn print_after(seen: EventId, simulation: &Simulation) -> EventId {
+pub(crate) fn print_after(seen: EventId, simulation: &Simulation) -> EventId {
     for event in simulation.trace().after(seen) {
         let line = serde_json::to_string(&line(event, simulation));
         outln!("{}", line.expect("a line has nothing that JSON cannot say"));

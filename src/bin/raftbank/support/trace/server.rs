@@ -11,7 +11,7 @@ use serde::Serialize;
 
 /// A server after the step.
 #[derive(Serialize)]
-pub struct State {
+pub(super) struct State {
     server: ServerId,
     role: &'static str,
     /// The term and the vote on disk, which a restart would recover.
@@ -46,7 +46,7 @@ struct Configuration {
     learners: Set<ServerId>,
 }
 
-pub fn state(id: ServerId, simulation: &Simulation) -> State {
+pub(super) fn state(id: ServerId, simulation: &Simulation) -> State {
     let server = simulation.world().server(id);
     let role = match server.map(|server| server.raft().role()) {
         None => "down",

@@ -36,7 +36,7 @@ const FIRST_PAYMENT: &str = "return (async () => {
       return performance.now();
     })()";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     for banks in [1, 100] {
         let (list_ms, payment_ms) =
             bench.in_new_browser(async |page| time_with(page, &bench.address, banks).await);

@@ -27,7 +27,7 @@ const MEMORY: &str = "
       return (await tools.default()).memory.buffer.byteLength / 1e6;
     })()";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     // Read the titles of the suggested changes from the page.
     let address = format!("{}#change", bench.address);
     let titles = bench.in_new_browser(async |page| {

@@ -24,7 +24,7 @@ const KEEP_COUNTING: &str = "
     const buttons = () => [...document.querySelectorAll('button')];
     setInterval(() => buttons().find((button) => button.textContent === 'Run 1,000 attacks')?.click(), 20);";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     let [short, long] = [10, 100].map(|minutes| median(|| open_seconds(bench, minutes)));
     bench.record("Compare, opening a run of 10 minutes", short, "s", Some(Limit::Peer));
     bench.record("       of 100 minutes, with progress", long, "s", None);

@@ -12,12 +12,12 @@ const FRAMES: &str = "
     })()";
 
 /// Returns the times between frames over three seconds, in milliseconds.
-pub async fn intervals(page: &Page) -> Vec<f64> {
+pub(crate) async fn intervals(page: &Page) -> Vec<f64> {
     serde_json::from_value(page.run(FRAMES, vec![]).await).expect("the script returns numbers")
 }
 
 /// Records the mean rate of these frames, and the 95th percentile of their intervals.
-pub fn record(bench: &mut Bench, when: &str, intervals: &[f64]) {
+pub(crate) fn record(bench: &mut Bench, when: &str, intervals: &[f64]) {
     let rate = 1000.0 * intervals.len() as f64 / intervals.iter().sum::<f64>();
     bench.record(format!("frames a second {when}"), rate, "/s", None);
     let slow = percentile(intervals.to_vec(), 0.95);

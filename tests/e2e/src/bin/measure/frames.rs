@@ -74,7 +74,7 @@ const LOAD: &str = "
     return 'a script'";
 
 /// Measures the page at each speed, and with each pair of views.
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     let mut samples = Vec::new();
     bench.in_new_browser(async |page| {
         // Start a large cluster under load, and let the network fill with messages.

@@ -39,7 +39,7 @@ const GRADE: &str = "
       return [(drawn - start) / 1000, longest];
     })(arguments)";
 
-pub fn measure(bench: &mut Bench, class: Option<&Path>) {
+pub(crate) fn measure(bench: &mut Bench, class: Option<&Path>) {
     let links = match class {
         Some(file) => fs::read_to_string(file).expect("the class can be read"),
         None => generate_links(),

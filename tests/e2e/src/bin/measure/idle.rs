@@ -51,7 +51,7 @@ struct Counters {
 }
 
 /// Measures a bank in its first minute, in which it draws its heartbeats.
-pub fn measure_calm(bench: &mut Bench) {
+pub(crate) fn measure_calm(bench: &mut Bench) {
     let usage = bench.in_new_browser(async |page| {
         start(page, &bench.address).await;
         sample(page).await
@@ -60,7 +60,7 @@ pub fn measure_calm(bench: &mut Bench) {
 }
 
 /// Measures a bank that rests, and wakes it.
-pub fn measure_rest(bench: &mut Bench) {
+pub(crate) fn measure_rest(bench: &mut Bench) {
     let (usage, missed_frames) = bench.in_new_browser(async |page| {
         start(page, &bench.address).await;
         sleep(UNTIL_REST).await;

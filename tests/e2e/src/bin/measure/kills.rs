@@ -77,7 +77,7 @@ const SHOWN: &str = "
     const card = document.querySelector('[data-client=Bob]').closest('.wallet');
     return Number(card.querySelector('b').textContent)";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     // One bank, at two speeds. Each kill comes a little later, to meet another moment of a write.
     for (speed, burst) in [("1× speed", 1), ("100× speed", 8)] {
         let (mut shown, mut lost) = (0, 0);

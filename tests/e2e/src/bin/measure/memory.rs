@@ -29,7 +29,7 @@ struct MemoryUsage {
     nodes: f64,
 }
 
-pub fn measure(bench: &mut Bench, hours: u32) {
+pub(crate) fn measure(bench: &mut Bench, hours: u32) {
     let address = bench.address.clone();
     let (samples, load) = bench.in_new_browser(async |page| {
         page.add_init_script(PROBE).await;

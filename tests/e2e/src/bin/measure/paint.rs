@@ -27,7 +27,7 @@ const PROBE: &str = "
       painted.port2.postMessage(null);
     });";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     // On few cores, the browser's own start competes with the page.
     measure_after(bench, Duration::ZERO, "browser just started");
     measure_after(bench, Duration::from_secs(3), "browser idle");

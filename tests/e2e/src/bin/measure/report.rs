@@ -8,7 +8,7 @@ const PEER_FACTOR: f64 = 1.25;
 
 /// One result of a benchmark.
 #[derive(Clone)]
-pub struct Measurement {
+pub(crate) struct Measurement {
     pub label: String,
     pub value: f64,
     pub unit: &'static str,
@@ -17,7 +17,7 @@ pub struct Measurement {
 
 /// The highest acceptable value of a figure.
 #[derive(Clone, Copy)]
-pub enum Limit {
+pub(crate) enum Limit {
     /// The limit of a figure that does not depend on the machine's speed.
     AtMost(f64),
     /// The limit of a time: [`PEER_FACTOR`] times the peer's, on the same machine.
@@ -25,14 +25,17 @@ pub enum Limit {
 }
 
 /// A figure of this build, and the same figure of the peer.
-pub struct Row {
+pub(crate) struct Row {
     own: Measurement,
     peer: Option<f64>,
 }
 
 impl Row {
     /// Returns the median of each figure. Every round has the same figures, in the same order.
-    pub fn medians(own_rounds: &[Vec<Measurement>], peer_rounds: &[Vec<Measurement>]) -> Vec<Self> {
+    pub(crate) fn medians(
+        own_rounds: &[Vec<Measurement>],
+        peer_rounds: &[Vec<Measurement>],
+    ) -> Vec<Self> {
         let row = |(position, figure): (usize, &Measurement)| {
             let median = |rounds: &[Vec<Measurement>]| {
                 percentile(rounds.iter().map(|round| round[position].value).collect(), 0.5)
@@ -45,7 +48,7 @@ impl Row {
         own_rounds[0].iter().enumerate().map(row).collect()
     }
 
-    pub fn heading() -> String {
+    pub(crate) fn heading() -> String {
         columns(["all figures", "measured", "the peer", "ratio", "limit"])
     }
 

@@ -56,7 +56,7 @@ const PROBE: &str = "
     };";
 
 /// Runs all search benchmarks. `rounds` is the number of searches for each rule.
-pub fn measure(bench: &mut Bench, native: &Path, rounds: usize) {
+pub(crate) fn measure(bench: &mut Bench, native: &Path, rounds: usize) {
     rate(bench, native);
     frames(bench);
     for rule in SAFETY_RULES {

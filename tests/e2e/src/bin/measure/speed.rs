@@ -16,7 +16,7 @@ const RUN_PROBE: &str = "
     const [start, span] = [performance.now(), 90000];
     return raftbank.run(span).then(() => span / (performance.now() - start));";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     let speeds = bench.in_new_browser(async |page| {
         page.go(&bench.address).await;
         page.find("combobox", "Speed").choose("100× speed").await;

@@ -31,7 +31,7 @@ const PROBE: &str = "
       if (paid > steps.payments.length) steps.payments.push(performance.now() - pressed);
     }, 25);";
 
-pub fn measure(bench: &mut Bench) {
+pub(crate) fn measure(bench: &mut Bench) {
     let address = bench.address.clone();
     let visit = |_| bench.in_new_browser(async |page| visit(page, &address).await);
     let visits: Vec<_> = (0..VISITS).map(visit).collect();

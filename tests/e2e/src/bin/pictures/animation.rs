@@ -23,7 +23,7 @@ const DISTANCE_MIN: u32 = 16 * 16;
 
 /// The screenshots so far, each stored as its difference from the one before.
 #[derive(Default)]
-pub struct Animation {
+pub(crate) struct Animation {
     /// The width and height of the screenshots.
     size: (u32, u32),
     /// The pixels of the latest screenshot.
@@ -39,7 +39,11 @@ struct Changes {
 
 impl Animation {
     /// Adds a screenshot, given as PNG, which is shown for this long.
-    pub fn push(&mut self, screenshot: &[u8], duration_ms: u16) -> Result<(), Box<dyn Error>> {
+    pub(crate) fn push(
+        &mut self,
+        screenshot: &[u8],
+        duration_ms: u16,
+    ) -> Result<(), Box<dyn Error>> {
         let (size, pixels) = decode(screenshot)?;
         if !self.frames.is_empty() && size != self.size {
             return Err(format!("a frame has the size {size:?}, not {:?}", self.size).into());
@@ -54,7 +58,7 @@ impl Animation {
     }
 
     /// Returns the file of a GIF that repeats for ever.
-    pub fn to_gif(&self) -> Result<Vec<u8>, Box<dyn Error>> {
+    pub(crate) fn to_gif(&self) -> Result<Vec<u8>, Box<dyn Error>> {
         // Choose the palette by how often each colour occurs, and map every colour to an entry.
         let mut counts = BTreeMap::<Rgb, usize>::new();
         for (_, colour) in self.frames.iter().flat_map(|frame| &frame.pixels) {

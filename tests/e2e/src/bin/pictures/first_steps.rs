@@ -51,7 +51,7 @@ impl Shot {
 }
 
 /// Records the animation and saves it. Fails if it is too large for a README.
-pub async fn film(page: &Page) -> Result<(), Box<dyn Error>> {
+pub(crate) async fn film(page: &Page) -> Result<(), Box<dyn Error>> {
     open_fixed_bank(page).await;
     page.action("Pay Bob 10").click().await;
     pass(page, 500).await;

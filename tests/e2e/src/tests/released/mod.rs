@@ -3,7 +3,7 @@
 
 mod profile;
 
-pub use profile::*;
+pub(crate) use profile::*;
 
 use super::banks::open_bank;
 use e2e::Page;
@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 /// The releases up to 0.3.0, in the order of their engine revisions. They have the same set of
 /// files, which later releases do not share.
-pub const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
+pub(crate) const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
 
 /// Script that replaces localStorage and IndexedDB, and empties sessionStorage. A database is created
 /// anew, so that it has the version of its release.
@@ -45,18 +45,18 @@ const RESTORE_STORAGE: &str = "
 /// The localStorage of a browser that was killed before it flushed any batch of the journal.
 const UNFLUSHED_STORAGE: &str = r#"{"raftbank-journal": "0"}"#;
 
-pub fn read(path: &str) -> String {
+pub(crate) fn read(path: &str) -> String {
     let path = format!("{}/../released/{path}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
 /// Navigates to a same-origin document that does not run the bank.
-pub async fn navigate_away(page: &Page, address: &str) {
+pub(crate) async fn navigate_away(page: &Page, address: &str) {
     page.go(&format!("{address}icon.svg")).await;
 }
 
 /// Replaces localStorage with a release's saved bank, in which Alice has 82 and Bob 89.
-pub async fn install_bank(page: &Page, address: &str, release: &str) {
+pub(crate) async fn install_bank(page: &Page, address: &str, release: &str) {
     // WebKit may cache a page that is left while it starts, and the next one then waits for it.
     page.state().await;
     page.run("return raftbank.banks()", vec![]).await;
@@ -84,12 +84,12 @@ async fn open_journal(page: &Page, release: &str) {
     page.go(page.address()).await;
 }
 
-pub async fn wait_for_alice_balance(page: &Page, balance: u64) {
+pub(crate) async fn wait_for_alice_balance(page: &Page, balance: u64) {
     let description = format!("Alice has {balance}");
     page.wait_until(&description, async || page.balance("Alice").await == Some(balance)).await;
 }
 
-pub async fn released_runs_open_by_script_file_and_link(page: &Page) {
+pub(crate) async fn released_runs_open_by_script_file_and_link(page: &Page) {
     page.state().await;
     let current = page.run("return raftbank.export().config.revision", vec![]).await;
     for (revision, release) in RELEASES.into_iter().enumerate() {
@@ -125,7 +125,7 @@ pub async fn released_runs_open_by_script_file_and_link(page: &Page) {
     page.sidebar().shows("plays on an older engine").await;
 }
 
-pub async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
+pub(crate) async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
     let sidebar = page.sidebar();
     let open = async |file: &str| {
         page.go(&format!("{}{}", page.address(), read(&format!("b2d0f07/{file}")))).await;
@@ -139,7 +139,7 @@ pub async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
     assert_eq!(sidebar.choice("Follower").value().await, "S5");
 }
 
-pub async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
+pub(crate) async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
     page.state().await;
     let sidebar = page.sidebar();
     let run = read("fa2ac1b/payments.run.json").replace(r#""speed":20"#, r#""caption":"2*3*4""#);
@@ -166,13 +166,13 @@ pub async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
 }
 
 /// The browser was killed before it flushed localStorage, so only the journal of 0.3.0 has its banks.
-pub async fn a_released_journal_restores_both_banks(page: &Page) {
+pub(crate) async fn a_released_journal_restores_both_banks(page: &Page) {
     open_journal(page, "610e3e1").await;
     wait_for_alice_balance(page, 82).await;
     open_bank(page, "Previous bank", 59).await;
 }
 
-pub async fn a_newer_bank_is_left_untouched(page: &Page) {
+pub(crate) async fn a_newer_bank_is_left_untouched(page: &Page) {
     install_bank(page, page.address(), "fa2ac1b").await;
     page.run("localStorage.setItem('raftbank/format', '99')", vec![]).await;
     let stored = async || page.run("return { ...localStorage }", vec![]).await;

@@ -143,7 +143,7 @@ async fn wait_for_list(page: &Page, release: &str, names: &[&str]) {
 }
 
 /// With its localStorage, the page would not need the journal.
-pub async fn a_released_journal_restores_a_named_bank(page: &Page) {
+pub(crate) async fn a_released_journal_restores_a_named_bank(page: &Page) {
     for Profile { release, names, .. } in PROFILES {
         open_journal(page, release).await;
         wait_for_bank(page, release, names[0]).await;
@@ -153,7 +153,7 @@ pub async fn a_released_journal_restores_a_named_bank(page: &Page) {
 
 /// The IndexedDB of 0.4.0 also has an older copy of the open bank, which must be neither listed nor
 /// opened.
-pub async fn a_released_profile_keeps_its_banks(page: &Page) {
+pub(crate) async fn a_released_profile_keeps_its_banks(page: &Page) {
     for Profile { release, names, .. } in PROFILES {
         let commit = expected_bank(release, names[0])["commit"].take();
         open_profile(page, release).await;
@@ -176,7 +176,7 @@ pub async fn a_released_profile_keeps_its_banks(page: &Page) {
 }
 
 /// The profile already has the bank that was downloaded, so the file adds it under another name.
-pub async fn a_released_bank_file_adds_a_bank(page: &Page) {
+pub(crate) async fn a_released_bank_file_adds_a_bank(page: &Page) {
     for Profile { release, names, downloaded, .. } in PROFILES {
         open_profile(page, release).await;
         page.drop_file(read(&format!("{release}/downloaded.bank.json"))).await;
@@ -196,7 +196,7 @@ pub async fn a_released_bank_file_adds_a_bank(page: &Page) {
     }
 }
 
-pub async fn a_released_hand_in_link_is_marked(page: &Page) {
+pub(crate) async fn a_released_hand_in_link_is_marked(page: &Page) {
     let sidebar = page.sidebar();
     page.state().await;
     page.go(&format!("{}{}", page.address(), read("46b5c647/hand_in.link").trim())).await;
@@ -245,7 +245,7 @@ async fn expect_item(page: &Page, list: &Locator<'_>, title: &str, status: &str)
 }
 
 /// The number of steps depends on the search, so it is not compared.
-pub async fn a_released_change_link_opens_its_script(page: &Page) {
+pub(crate) async fn a_released_change_link_opens_its_script(page: &Page) {
     for Profile { release, linked_script, .. } in PROFILES {
         let Some(linked_script) = linked_script else { continue };
         let result = page.region("Result");
@@ -264,7 +264,7 @@ pub async fn a_released_change_link_opens_its_script(page: &Page) {
 }
 
 /// A draft is the visitor's own, so its result appears without a prediction.
-pub async fn a_released_change_draft_is_opened_and_searched(page: &Page) {
+pub(crate) async fn a_released_change_draft_is_opened_and_searched(page: &Page) {
     for Profile { release, linked_script, .. } in PROFILES {
         if linked_script.is_none() {
             continue;
@@ -281,7 +281,7 @@ pub async fn a_released_change_draft_is_opened_and_searched(page: &Page) {
     }
 }
 
-pub async fn a_released_profile_keeps_its_progress_homework_and_drafts(page: &Page) {
+pub(crate) async fn a_released_profile_keeps_its_progress_homework_and_drafts(page: &Page) {
     open_profile(page, "3065275c").await;
     page.button("Learn").click().await;
     expect_progress(page).await;
@@ -369,7 +369,7 @@ async fn open_tab(page: &Page, release: &str) {
     page.go(page.address()).await;
 }
 
-pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
+pub(crate) async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
     open_tab(page, "3065275c").await;
     page.sidebar().shows("3. Copies").await;
     let expected = read_json("3065275c/expected.json");
@@ -387,7 +387,7 @@ pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
     page.region("Your attacks").shows("6 survived, no money lost").await;
 }
 
-pub async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(page: &Page) {
+pub(crate) async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(page: &Page) {
     for (release, first_answer, survived, next_step) in
         [("3a1f8f4d", "They rise", 3, None), ("21ce56d3", "Still 100", 4, Some("Step 6 of 9"))]
     {
@@ -409,7 +409,7 @@ pub async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(page: &Pa
     }
 }
 
-pub async fn a_released_profile_keeps_its_written_work_and_its_log(page: &Page) {
+pub(crate) async fn a_released_profile_keeps_its_written_work_and_its_log(page: &Page) {
     expect_written_work(page, "3a1f8f4d", "#lab=1.7-1.7-1&ask=election").await;
     expect_written_work(page, "21ce56d3", "#lab=1.7-1.7-2&ask=election").await;
 }

@@ -27,7 +27,7 @@ pub(super) struct State<'a> {
 
 impl<'a> State<'a> {
     /// Parses the state at the start of `text`, and returns it with the remaining text.
-    pub fn parse(text: &'a str) -> Option<(Self, &'a str)> {
+    pub(super) fn parse(text: &'a str) -> Option<(Self, &'a str)> {
         let (name, text) = text.split_once('(')?;
         let kind = match name.strip_suffix("State").unwrap_or(name) {
             "Unattached" | "Voted" => Kind::Unattached,
@@ -51,17 +51,17 @@ impl<'a> State<'a> {
     }
 
     /// Wraps the text of an election, `EpochElection(voterStates={…})`, which has no epoch.
-    pub fn of_election(kind: Kind, fields: &'a str) -> Self {
+    pub(super) fn of_election(kind: Kind, fields: &'a str) -> Self {
         Self { kind, epoch: 0, fields }
     }
 
-    pub fn number(&self, name: &str) -> Option<u64> {
+    pub(super) fn number(&self, name: &str) -> Option<u64> {
         field(self.fields, name)?.parse().ok()
     }
 
     /// Returns a follower's leader, from `leaderId=1`, `leader=1` or `leader=host:9093 (id: 1 rack:
     /// null)`.
-    pub fn leader(&self) -> Option<&'a str> {
+    pub(super) fn leader(&self) -> Option<&'a str> {
         if self.kind != Kind::Follower {
             return None;
         }
@@ -71,24 +71,24 @@ impl<'a> State<'a> {
 
     /// Returns the vote, from `votedId=1` or `votedKey=ReplicaKey(id=1, …)`, which may be in an
     /// `Optional[…]`.
-    pub fn vote(&self) -> Option<&'a str> {
+    pub(super) fn vote(&self) -> Option<&'a str> {
         let labels = ["votedId=", "votedKey=ReplicaKey(id=", "votedKey=Optional[ReplicaKey(id="];
         labels.iter().find_map(|label| self.digits_after(label))
     }
 
-    pub fn high_watermark(&self) -> Option<u64> {
+    pub(super) fn high_watermark(&self) -> Option<u64> {
         self.digits_after("highWatermark=Optional[LogOffsetMetadata(offset=")?.parse().ok()
     }
 
     /// Returns the voters, from `voters=[1, 2]` or from the keys of the voter map.
-    pub fn voters(&self) -> impl Iterator<Item = &'a str> {
+    pub(super) fn voters(&self) -> impl Iterator<Item = &'a str> {
         let list = self.between("voters=[", ']').split(", ").filter(|id| !id.is_empty());
         list.chain(self.voter_states().filter_map(key))
     }
 
     /// Returns a candidate's voters, and whether each granted its vote if it answered:
     /// `1=GRANTED`, or `1=VoterState(replicaKey=ReplicaKey(id=1, …), state=GRANTED)`.
-    pub fn answers(&self) -> impl Iterator<Item = (&'a str, Option<bool>)> {
+    pub(super) fn answers(&self) -> impl Iterator<Item = (&'a str, Option<bool>)> {
         let mut voter = None;
         self.voter_states().filter_map(move |piece| {
             voter = key(piece).or(voter);

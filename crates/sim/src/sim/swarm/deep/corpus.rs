@@ -39,7 +39,7 @@ pub(super) enum Milestone {
 
 impl Milestone {
     /// Returns the milestone that a server has reached by this fact, if it is one.
-    pub fn of(server: &Server, fact: &Fact) -> Option<Self> {
+    pub(super) fn of(server: &Server, fact: &Fact) -> Option<Self> {
         Some(match fact {
             Fact::Truncated(_) => Self::Truncated,
             Fact::SnapshotInstalled { .. } => Self::InstalledSnapshot,
@@ -145,16 +145,16 @@ pub(super) struct Corpus {
 }
 
 impl Corpus {
-    pub fn new(seed: u64) -> Self {
+    pub(super) fn new(seed: u64) -> Self {
         Self { rng: stream(seed, "corpus"), positions: BTreeMap::new(), saved: Vec::new() }
     }
 
-    pub fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.saved.len()
     }
 
     /// Counts a visit of the class of a server that has reached a milestone, and may save the run.
-    pub fn offer(&mut self, swarm: &Swarm, milestone: Milestone, id: ServerId) {
+    pub(super) fn offer(&mut self, swarm: &Swarm, milestone: Milestone, id: ServerId) {
         let world = swarm.driver.world();
         if !is_cheap_to_continue(world) {
             return;
@@ -181,7 +181,7 @@ impl Corpus {
     ///
     /// # Panics
     /// If nothing is saved.
-    pub fn choose(&mut self) -> &Swarm {
+    pub(super) fn choose(&mut self) -> &Swarm {
         let Self { rng, saved, .. } = self;
         let rivals = pick(rng, &[8, 64]);
         let positions = (0..rivals).map(|_| rng.random_range(0..saved.len() as u64) as usize);

@@ -44,7 +44,7 @@ enum AdminRequest {
 }
 
 impl Ending {
-    pub fn draw(swarm: &mut Swarm) -> Self {
+    pub(super) fn draw(swarm: &mut Swarm) -> Self {
         use AdminRequest::{Stop, ToggleVoter, TransferLeadership};
         let Swarm { rng, plan, .. } = swarm;
         let servers: Vec<ServerId> = plan.config.server_ids().collect();
@@ -59,7 +59,7 @@ impl Ending {
         }
     }
 
-    pub fn check(self, driver: &mut SwarmRun) -> Result<(), FailureReason> {
+    pub(super) fn check(self, driver: &mut SwarmRun) -> Result<(), FailureReason> {
         // Only the swarm's own ending repairs disks, and knows when damage excuses a stall.
         let is_edit = |stamped: &Stamped| matches!(stamped.action.kind(), ActionKind::Edit { .. });
         if self.heals_all || driver.world().actions().iter().any(is_edit) {

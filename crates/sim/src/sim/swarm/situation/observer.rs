@@ -50,23 +50,23 @@ pub(in crate::sim::swarm) struct Observer {
 }
 
 impl Observer {
-    pub fn new(world: &World) -> Self {
+    pub(crate) fn new(world: &World) -> Self {
         let state = ServerState::new(&world.setup().membership);
         let servers = world.nodes().map(|(id, _)| (id, state.clone())).collect();
         Self { servers, ..Self::default() }
     }
 
-    pub fn reached(&self) -> &Set<Situation> {
+    pub(crate) fn reached(&self) -> &Set<Situation> {
         &self.reached
     }
 
     /// Records that a client's record is lost in the coming reload, which no event shows.
-    pub fn loses_record(&mut self, client: ClientId) {
+    pub(crate) fn loses_record(&mut self, client: ClientId) {
         self.without_record.insert(client);
         self.with_uncommitted_payment.remove(&client);
     }
 
-    pub fn observe(&mut self, event: &Event) {
+    pub(crate) fn observe(&mut self, event: &Event) {
         match &event.what {
             EventKind::Server(id, fact) => {
                 self.observe_fact(*id, fact);

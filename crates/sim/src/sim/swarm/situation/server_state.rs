@@ -28,7 +28,7 @@ pub(super) struct ServerState {
 }
 
 impl ServerState {
-    pub fn new(initial_members: &Membership) -> Self {
+    pub(super) fn new(initial_members: &Membership) -> Self {
         Self {
             leadership: None,
             is_handing_over: false,
@@ -43,29 +43,29 @@ impl ServerState {
     }
 
     /// Returns the last membership in its log.
-    pub fn membership(&self) -> &Membership {
+    pub(super) fn membership(&self) -> &Membership {
         self.membership_at(self.last)
     }
 
-    pub fn membership_at(&self, height: Index) -> &Membership {
+    pub(super) fn membership_at(&self, height: Index) -> &Membership {
         let found = self.memberships.range(..=height).next_back();
         found.expect("the initial membership is never removed").1
     }
 
     /// Returns whether a block from this index on changes the membership.
-    pub fn changes_membership_from(&self, height: Index) -> bool {
+    pub(super) fn changes_membership_from(&self, height: Index) -> bool {
         self.memberships.range(height.max(self.base.next())..).next().is_some()
     }
 
     /// Forgets what a server loses when it stops.
-    pub fn stop(&mut self) {
+    pub(super) fn stop(&mut self) {
         self.leadership = None;
         self.is_handing_over = false;
         self.has_chunks = false;
     }
 
     /// Applies a fact that the server has reported.
-    pub fn update(&mut self, fact: &Fact) {
+    pub(super) fn update(&mut self, fact: &Fact) {
         match fact {
             Fact::Recovered { snapshot, blocks, .. } => {
                 // Only the disk survives a restart, so the log is rebuilt from what it held.

@@ -91,7 +91,7 @@ fn with_all_rules_on_random_runs_lose_nothing_unless_every_copy_is_edited_away()
     for seed in 0..effort(6, 24) {
         sample_random_run(seed, 7, |simulation| {
             let world = simulation.world();
-            for loss in Loss::all(&simulation) {
+            for loss in Loss::all(simulation) {
                 let is_destroyed =
                     matches!(loss.kind, LossKind::NoCopy(_)) && edits_a_disk(world.actions());
                 assert!(is_destroyed, "seed {seed} at {}: {loss:?}", world.now());

@@ -7,7 +7,7 @@ use crate::testing::{act, fresh, play, run_ms, sample_random_run};
 use raftbank_sim::sim::Simulation;
 
 fn slots(simulation: &Simulation) -> [(String, bool); 3] {
-    let slots = Actions::of(&simulation).slots;
+    let slots = Actions::of(simulation).slots;
     slots.map(|slot| (slot.name, slot.command.is_some()))
 }
 
@@ -17,7 +17,7 @@ fn each_action_and_remedy_is_possible() {
     for seed in 0..10 {
         sample_random_run(seed, 301, |simulation| {
             let world = simulation.world();
-            let slots = Actions::of(&simulation).slots;
+            let slots = Actions::of(simulation).slots;
             let actions = slots.into_iter().filter_map(|slot| match slot.command? {
                 Command::Act(action) => Some(action),
                 other => panic!("{other:?}"),

@@ -42,7 +42,7 @@ const BRIEF: [Limits; 6] = [
 ];
 
 /// Returns the longest report that fits a screen, or else the shortest.
-pub fn brief(analysis: &Analysis) -> String {
+pub(super) fn brief(analysis: &Analysis) -> String {
     let summary = coverage::summary(analysis);
     let mut text = String::new();
     for limits in BRIEF {
@@ -55,7 +55,7 @@ pub fn brief(analysis: &Analysis) -> String {
     text
 }
 
-pub fn full(analysis: &Analysis) -> String {
+pub(super) fn full(analysis: &Analysis) -> String {
     render(analysis, FULL, coverage::details(analysis))
 }
 

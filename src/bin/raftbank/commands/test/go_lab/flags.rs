@@ -12,11 +12,11 @@ const REFUSED: [&str; 9] =
 /// Go's default timeout. Go applies it to all repetitions together.
 const MINUTES_PER_REPETITION: u64 = 10;
 
-pub struct Flags(Vec<String>);
+pub(super) struct Flags(Vec<String>);
 
 impl Flags {
     /// Checks the words after `--`. They may begin with `go test`.
-    pub fn new(words: Vec<OsString>) -> Result<Self, LabError> {
+    pub(super) fn new(words: Vec<OsString>) -> Result<Self, LabError> {
         let words: Vec<_> = words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
         let words = match &words[..] {
             [go, test, rest @ ..] if go == "go" && test == "test" => rest,
@@ -43,7 +43,7 @@ impl Flags {
     }
 
     /// Returns our defaults and then the user's flags, which override them.
-    pub fn with_defaults(&self) -> Vec<String> {
+    pub(super) fn with_defaults(&self) -> Vec<String> {
         let count = self.value("count").and_then(|count| count.parse::<u16>().ok());
         let repetitions = count.unwrap_or(1);
         let timeout = format!("-timeout={}m", MINUTES_PER_REPETITION * u64::from(repetitions));
@@ -53,7 +53,7 @@ impl Flags {
     }
 
     /// Returns the last `-race` flag, which the build of the servers' program needs too.
-    pub fn race(&self) -> Option<&String> {
+    pub(super) fn race(&self) -> Option<&String> {
         self.0.iter().rfind(|word| matches!(split(word), Some(("race", _))))
     }
 

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 /// The places of the Raft package, seen from the current folder.
 const PACKAGES: [&str; 5] = [".", "raft1", "raft", "src/raft1", "src/raft"];
 
-pub struct Layout {
+pub(super) struct Layout {
     pub package: PathBuf,
     pub labrpc: PathBuf,
     /// Since 2026, each server is a process. This is the source of its program.
@@ -21,7 +21,7 @@ pub struct Layout {
 }
 
 impl Layout {
-    pub fn find(folder: &Path) -> Result<Self, LabError> {
+    pub(super) fn find(folder: &Path) -> Result<Self, LabError> {
         let mut found = PACKAGES.iter().filter_map(|place| folder.join(place).canonicalize().ok());
         let package = found.find(|path| is_raft(path));
         let package = package.ok_or_else(|| LabError::NoLab(folder.to_owned()))?;

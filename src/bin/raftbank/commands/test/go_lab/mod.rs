@@ -31,7 +31,7 @@ const OUTPUT_FILE: &str = "failure.txt";
 const OUTPUT_TITLE: &str = "Output of go test, saved by Raftbank\n";
 
 #[derive(Debug, thiserror::Error)]
-pub enum LabError {
+pub(super) enum LabError {
     #[error("Go is not installed: there is no 'go' on the PATH. Get it from https://go.dev/dl/")]
     NoGo,
     #[error("recording needs Go 1.16 or later, and this is {0}")]

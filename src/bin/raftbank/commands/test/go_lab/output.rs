@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 const MAX_OTHERS_SHOWN: usize = 5;
 
-pub fn text(summary: &Summary, files: Option<&Files>) -> String {
+pub(super) fn text(summary: &Summary, files: Option<&Files>) -> String {
     let mut paragraphs = match (summary.main_failure(), summary.doubt()) {
         (Some(main), _) => {
             // The test that Ctrl-C ended is shown too, since it may be the one that hung.
@@ -127,7 +127,7 @@ fn main_statement(failure: &Failure) -> Option<&Statement> {
     failure.violation.as_ref().or(failure.observations.get(1))
 }
 
-pub fn json(summary: &Summary, files: Option<&Files>) -> String {
+pub(super) fn json(summary: &Summary, files: Option<&Files>) -> String {
     let main = summary.main_failure().map(|failure| {
         let mut object = failure_json(failure);
         let log = files.and_then(|files| files.log.as_ref());

@@ -12,7 +12,7 @@ use std::{fs, io};
 
 /// The results of all tests so far.
 #[derive(Default)]
-pub struct Summary {
+pub(super) struct Summary {
     /// The number of runs of each test.
     runs: BTreeMap<String, usize>,
     pub failures: Vec<Failure>,
@@ -27,7 +27,7 @@ pub struct Summary {
 }
 
 /// A run that the course failed, or that violated an invariant.
-pub struct Failure {
+pub(super) struct Failure {
     pub test: String,
     /// The repetition of that test, from 1.
     pub run: usize,
@@ -42,14 +42,14 @@ pub struct Failure {
 }
 
 /// The reason that a failed test gives.
-pub struct Complaint {
+pub(super) struct Complaint {
     pub kind: TesterFindingKind,
     pub text: String,
     pub next: Option<String>,
 }
 
 /// The output and the recording of the failure that ranks highest. Those of others are dropped.
-pub struct Kept {
+pub(super) struct Kept {
     /// A position in [`Summary::failures`].
     pub failure: usize,
     pub output: String,
@@ -58,7 +58,7 @@ pub struct Kept {
 
 impl Summary {
     /// Checks a test and deletes its recordings. Returns a line of progress.
-    pub fn add(&mut self, mut test: Test) -> io::Result<String> {
+    pub(super) fn add(&mut self, mut test: Test) -> io::Result<String> {
         let run = *self.runs.entry(test.name.clone()).and_modify(|runs| *runs += 1).or_insert(1);
 
         // A test has a recording for each network that it made. They are checked up to the first
@@ -123,19 +123,19 @@ impl Summary {
         Ok(progress)
     }
 
-    pub fn runs(&self) -> usize {
+    pub(super) fn runs(&self) -> usize {
         self.runs.values().sum()
     }
 
-    pub fn failed_runs(&self) -> usize {
+    pub(super) fn failed_runs(&self) -> usize {
         self.failures.iter().filter(|run| run.complaint.is_some() && !run.is_interrupted).count()
     }
 
-    pub fn main_failure(&self) -> Option<&Failure> {
+    pub(super) fn main_failure(&self) -> Option<&Failure> {
         self.kept.as_ref().map(|kept| &self.failures[kept.failure])
     }
 
-    pub fn outcome(&self) -> Outcome {
+    pub(super) fn outcome(&self) -> Outcome {
         match self.doubt() {
             Some(_) => Outcome::CannotTell,
             None if self.failures.is_empty() => Outcome::Holds,
@@ -144,7 +144,7 @@ impl Summary {
     }
 
     /// Returns the reason why there is no verdict, as a clause.
-    pub fn doubt(&self) -> Option<&'static str> {
+    pub(super) fn doubt(&self) -> Option<&'static str> {
         if self.is_interrupted {
             let is_open =
                 self.failures.iter().all(|run| run.is_interrupted && run.violation.is_none());
@@ -159,7 +159,7 @@ impl Summary {
     }
 
     /// Returns the log of the main failure, if that was recorded.
-    pub fn log(&self) -> Option<String> {
+    pub(super) fn log(&self) -> Option<String> {
         let failure = self.main_failure()?;
         let recording = self.kept.as_ref()?.recording.as_ref()?;
         if let Some(violation) = &failure.violation {

@@ -38,7 +38,7 @@ const EXEC_ELSEWHERE: &str = r#"-exec=/bin/sh -c 'cd "$RAFTBANK_FOLDER" && exec 
 /// A shell script that removes a folder when its own input closes, so also after Ctrl-C.
 const REMOVE_SCRIPT: &str = r#"read line; rm -rf -- "$0""#;
 
-pub struct Toolchain {
+pub(super) struct Toolchain {
     layout: Layout,
     scratch: Scratch,
 }
@@ -51,7 +51,7 @@ struct Scratch {
 
 impl Toolchain {
     /// Writes the overlay: the lab's `labrpc.go` with hooks, and the recorder.
-    pub fn prepare(layout: Layout) -> Result<Self, LabError> {
+    pub(super) fn prepare(layout: Layout) -> Result<Self, LabError> {
         let scratch = Scratch::new()?;
         let go = || {
             let mut go = scratch.go();
@@ -81,7 +81,7 @@ impl Toolchain {
 
     /// Runs the tests, and passes each to `finished` as it ends. If Go fails, returns what it
     /// printed outside the tests.
-    pub fn test(
+    pub(super) fn test(
         &self,
         flags: &Flags,
         interrupt: Arc<Interrupt>,

@@ -28,7 +28,7 @@ const VERDICTS: [(&str, Ending); 4] = [
 
 /// One run of a top-level test.
 #[derive(Debug, Default)]
-pub struct Test {
+pub(super) struct Test {
     pub name: String,
     pub ending: Ending,
     /// A recording for each `labrpc` network that the test created.
@@ -39,7 +39,7 @@ pub struct Test {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Ending {
+pub(super) enum Ending {
     Passed,
     Skipped,
     Failed,
@@ -50,7 +50,7 @@ pub enum Ending {
 }
 
 impl Test {
-    pub fn output(&mut self) -> String {
+    pub(super) fn output(&mut self) -> String {
         String::from_utf8_lossy(self.output.make_contiguous()).into_owned()
     }
 
@@ -77,7 +77,7 @@ impl Test {
 /// verdict. The last test is passed at the end of the input, and a skipped one not at all. Returns
 /// the output after the last test's verdict, or all of it if no test started, as after a build
 /// error.
-pub fn split(
+pub(super) fn split(
     mut input: impl BufRead,
     folder: &Path,
     mut finished: impl FnMut(Test),
