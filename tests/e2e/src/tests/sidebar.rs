@@ -14,7 +14,7 @@ async fn run_ms(page: &Page, ms: u32) {
 }
 
 /// On a laptop and on a phone, each key does what its slot shows, and no sentence moves a slot.
-pub async fn the_actions_keep_their_places(page: &Page) {
+pub(crate) async fn the_actions_keep_their_places(page: &Page) {
     page.state().await;
     page.pause().await;
     let sidebar = page.sidebar();
@@ -44,7 +44,7 @@ pub async fn the_actions_keep_their_places(page: &Page) {
 
 /// A reload reports the recovered blocks and the faults that it ended. A first visit reports none,
 /// and the next reload no faults.
-pub async fn a_reload_says_what_was_recovered(page: &Page) {
+pub(crate) async fn a_reload_says_what_was_recovered(page: &Page) {
     let sidebar = page.sidebar();
     page.action("Pay Bob 10").appears().await;
     page.pause().await;
@@ -76,7 +76,7 @@ const CLICK: &str = "
     document.querySelector(selector).dispatchEvent(new MouseEvent('click', { detail, bubbles: true }));";
 
 /// The second half of a double click counts only on a button that still says the same.
-pub async fn a_double_click_does_not_undo_itself(page: &Page) {
+pub(crate) async fn a_double_click_does_not_undo_itself(page: &Page) {
     page.pause().await;
     let click = async |place: u8, number: u8| {
         page.run(CLICK, vec![format!(".three > :nth-of-type({place})").into(), number.into()]).await
@@ -140,7 +140,7 @@ const MOVE_UNDER: &str = "
     element.focus();";
 
 /// A second press neither heals the partition of the first, nor hits what has come under it.
-pub async fn a_double_press_acts_once_by_mouse_finger_and_key(page: &Page) {
+pub(crate) async fn a_double_press_acts_once_by_mouse_finger_and_key(page: &Page) {
     const PARTITION: &str = ".three > :last-child";
     const SERVER: &str = "#picture [data-server=S1] :is(.disc, .hex)";
     const CRASH: &str = ".server-menu button";
@@ -165,5 +165,29 @@ pub async fn a_double_press_acts_once_by_mouse_finger_and_key(page: &Page) {
             press_quickly(page, device, &[CRASH, PAY]).await;
             assert_eq!(actions().await, 4, "{device:?} in a menu");
         }
+    }
+}
+
+/// The list has the newest rows that fit, and says how many more a press shows.
+pub(crate) async fn every_attack_can_be_seen(page: &Page) {
+    const ROWS_SEEN: &str = "return [...document.querySelectorAll('.attacks li')]
+        .filter((row) => row.offsetHeight > 0).length";
+    page.state().await;
+    page.pause().await;
+    for _ in 0..7 {
+        page.run("raftbank.act('crash S1')", vec![]).await;
+        run_ms(page, 1_500).await;
+        page.run("raftbank.act('restart S1')", vec![]).await;
+    }
+    let attacks = page.region("Your attacks");
+    let rows_seen = async || page.run(ROWS_SEEN, vec![]).await;
+    for (width, height, fitting) in [(1280, 720, 3), (390, 664, 1)] {
+        page.set_viewport(width, height).await;
+        let more = attacks.button(&format!("{} more", 7 - fitting));
+        more.appears().await;
+        assert_eq!(rows_seen().await, json!(fitting));
+        more.click().await;
+        page.wait_until("all rows are shown", async || rows_seen().await == json!(7)).await;
+        attacks.button("Fewer").click().await;
     }
 }
