@@ -3,6 +3,7 @@
 //! Raft editor).
 
 #[cfg(target_arch = "wasm32")]
+#[expect(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
 mod exports {
     use js_sys::Function;
     use raftbank_tools::root;

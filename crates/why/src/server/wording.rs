@@ -62,7 +62,7 @@ impl ServerStatus {
                 let votes =
                     shares.iter().map(|share| format!("{} of {}", share.counted, share.needed));
                 let votes = list(votes);
-                vec![format!("{votes} votes"), votes]
+                vec![format!("{votes} needed votes"), format!("{votes} votes"), votes]
             }
             (activity, _) if !activity.is_leader() => owned(match self.member {
                 MemberKind::Voter => &[],

@@ -181,7 +181,7 @@ pub(crate) async fn every_attack_can_be_seen(page: &Page) {
     }
     let attacks = page.region("Your attacks");
     let rows_seen = async || page.run(ROWS_SEEN, vec![]).await;
-    for (width, height, fitting) in [(1280, 720, 3), (390, 664, 1)] {
+    for (width, height, fitting) in [(1280, 720, 4), (390, 664, 1)] {
         page.set_viewport(width, height).await;
         let more = attacks.button(&format!("{} more", 7 - fitting));
         more.appears().await;

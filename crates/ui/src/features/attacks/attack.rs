@@ -56,6 +56,8 @@ pub(super) fn turn_of(world: &World, position: usize) -> u64 {
 pub(crate) struct Attack<'a> {
     pub action: ActionKind<'a>,
     pub is_power_cut: bool,
+    /// Whether the click made only one action. A cut of both directions takes two.
+    is_single: bool,
     pub at: Time,
     pub met: &'a Circumstances,
     /// The position of the run's first action after it.
@@ -95,7 +97,7 @@ impl<'a> Attack<'a> {
             .filter(|led| victims.contains(&led.leader) && led.span.until.is_none_or(has_lasted))
             .copied();
         let is_power_cut = click.len() > 1 && matches!(action, ActionKind::Crash { .. });
-        Self { action, is_power_cut, at, met, end, victims, leader }
+        Self { action, is_power_cut, is_single: click.len() == 1, at, met, end, victims, leader }
     }
 
     /// Says what `subject` did: `You crashed S2, the leader.`
@@ -112,11 +114,17 @@ impl<'a> Attack<'a> {
             }
             ActionKind::Partition { .. } => self.partition(),
             ActionKind::Isolate { .. } => format!("cut off {}", self.victim_names()),
-            ActionKind::Network { settings } if settings.loss > self.met.network.loss => {
-                format!("let the network lose {} of the messages", percent(settings.loss))
-            }
             ActionKind::Network { settings } => {
-                format!("let the network damage {} of the messages", percent(settings.corruption))
+                let rates = [
+                    ("lose", self.met.network.loss, settings.loss),
+                    ("damage", self.met.network.corruption, settings.corruption),
+                ];
+                let raised = rates.into_iter().filter(|(_, before, after)| after > before);
+                let raised = raised.map(|(verb, _, rate)| format!("{verb} {}", percent(rate)));
+                format!("let the network {} of the messages", raftbank_text::list(raised))
+            }
+            ActionKind::Cut { from, to } if self.is_single => {
+                format!("cut the link from {from} to {to}")
             }
             ActionKind::Cut { from, to } => format!("cut a link between {from} and {to}"),
             ActionKind::Edit { server, key, value } => match (key.parse::<ServerKey>(), value) {
@@ -212,7 +220,10 @@ fn cut_off(met: &Circumstances) -> Vec<ServerId> {
     // Each server of the rest has lost exactly those that were cut off.
     let lost_by =
         |id: &ServerId| Vec::from_iter(all.iter().copied().filter(|other| is_severed(*id, *other)));
-    let is_cut_off = |lost: &Vec<ServerId>| lost.len() == 1 || 2 * voters(lost) < voters(&all);
+    let is_cut_off = |lost: &Vec<ServerId>| {
+        let mut rest = all.iter().filter(|id| !lost.contains(id));
+        (lost.len() == 1 || 2 * voters(lost) < voters(&all)) && rest.all(|id| lost_by(id) == *lost)
+    };
     all.iter().map(lost_by).filter(is_cut_off).min_by_key(Vec::len).unwrap_or_default()
 }
 

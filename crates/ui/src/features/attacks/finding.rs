@@ -13,6 +13,8 @@ pub(crate) enum Finding {
     /// The bank has not shown yet that it works, and what it holds.
     #[default]
     Awaited,
+    /// As with `Awaited`, but this has followed from the attack so far.
+    SoFar(Box<Self>),
     /// An invariant is violated, and its harm is not known yet.
     Broken,
     /// This harm has stopped the bank, but the forgery behind it can still be undone.
@@ -70,7 +72,11 @@ pub(crate) enum Outcome {
 impl Finding {
     pub(crate) fn outcome(&self) -> Outcome {
         match self {
-            Self::Awaited | Self::Broken | Self::Undoable(_) | Self::Unknowable => Outcome::Open,
+            Self::Awaited
+            | Self::SoFar(_)
+            | Self::Broken
+            | Self::Undoable(_)
+            | Self::Unknowable => Outcome::Open,
             Self::NoLoss
             | Self::Elected { .. }
             | Self::Forked { .. }
@@ -89,13 +95,14 @@ impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Awaited => write!(f, "No result yet."),
+            Self::SoFar(finding) => write!(f, "{finding} Whether the bank survives is still open."),
             Self::Broken => write!(f, "An invariant is violated. No money is known to be lost."),
             Self::Unknowable => write!(f, "The page cannot tell what harm that did."),
             Self::Undoable(harm) | Self::Lost(harm) => harm.fmt(f),
             Self::LostInThisRun => write!(f, "Money was lost in this run."),
             Self::NotRecovered { index, account, before, after } => write!(
                 f,
-                "The disks did not keep the chain up to {}. {account} had {before} then, and was left with {after}.",
+                "The disks lost the old {}, which was committed. {account} had {before}, and was left with {after}.",
                 block(*index)
             ),
             Self::Worded(_, words) => f.write_str(words),

@@ -209,7 +209,9 @@ impl Evidence<'_> {
             && result::has_committed_since(attack, simulation)
             && next_attack_at.is_some_and(|at| result::is_answered_up_to(world, at));
         if !is_over && !was_over {
-            return None;
+            let is_breach = matches!(kind, Some(Kind::Forgery | Kind::Lie));
+            let finding = is_breach.then(|| result::find(attack, self.branches))??;
+            return (finding != Finding::NoLoss).then(|| Finding::SoFar(Box::new(finding)));
         }
 
         // An attack is not survived in a bank that has lost money.

@@ -53,6 +53,7 @@ pub(super) fn find(attack: &Attack, branches: &Branches) -> Option<Finding> {
         // While the clock stands still, the fault has had no effect, and may become part of another.
         _ if attack.at == world.now() => None,
         _ if attack.is_power_cut => Some(recovered(attack.at, branches).unwrap_or(Finding::NoLoss)),
+        ActionKind::Delay { message, .. } if world.flight(message).is_some() => None,
         // A leader in a lossy network may look well, and yet get no block through.
         ActionKind::Network { .. } => {
             let is_over = !faults::spoils_more(&attack.met.network, world.channel().settings());

@@ -348,6 +348,11 @@ fn a_row_names_what_a_partition_changed_and_a_repair_has_none() {
         (5, "partition S1 S3 | S2 S4 | S5", &["You partitioned the network."]),
         (
             5,
+            "partition S1 S5 | S2 S3 S4; partition S1 | S2 | S3 S4 | S5",
+            &["You cut off S1 and S5.", "You partitioned the network."],
+        ),
+        (
+            5,
             "members S1-S2-S3; partition S2 S4 S5 | S1 S3",
             &["You cut off S2, the leader, and two others."],
         ),

@@ -34,6 +34,6 @@ pub(crate) fn of_client(balances: &ClientBalances) -> Html {
 }
 
 fn amount(balance: Balance) -> Html {
-    let differs = matches!(balance, Balance::Differs { .. });
+    let differs = balance.difference().is_some();
     html! { <b class={differs.then_some("is-different")}>{ balance.text() }</b> }
 }

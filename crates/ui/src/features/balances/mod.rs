@@ -7,7 +7,6 @@
 pub(crate) mod component;
 
 use crate::model::standing::BankChain;
-use crate::model::standing::repair::may_be_whole;
 use raftbank_bank::base::{AccountId, Index, ServerId};
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::Simulation;
@@ -43,7 +42,9 @@ pub(crate) enum Balance {
         own: u64,
         bank: u64,
     },
-    /// The server is down, or cannot tell.
+    /// No server can tell the balance, and this one knows that it has lost blocks.
+    Damaged(u64),
+    /// The server is down.
     Absent,
 }
 
@@ -88,10 +89,7 @@ impl ClientBalances {
         servers: impl Iterator<Item = ServerId>,
     ) -> Self {
         let bank = BankChain::of(simulation);
-        let world = simulation.world();
-        // If no server can tell the balance, one that has lost blocks must not seem to.
-        let can_tell = |id| bank.balance(account).is_some() || may_be_whole(world, id);
-        let row = |id| (id, Balance::of(world.server(id).filter(|_| can_tell(id)), account, bank));
+        let row = |id| (id, Balance::of(simulation.world().server(id), account, bank));
         Self { account, rows: servers.map(row).collect() }
     }
 
@@ -103,8 +101,10 @@ impl ClientBalances {
 impl Balance {
     fn of(server: Option<&Server>, account: AccountId, bank: BankChain) -> Self {
         let own = server.and_then(|server| server.committed_ledger().balance(account));
+        let lacks_blocks = server.is_some_and(|server| server.raft().is_abstaining());
         match (own, bank.balances().get(&account)) {
             (None, _) => Self::Absent,
+            (Some(own), _) if lacks_blocks && bank.balance(account).is_none() => Self::Damaged(own),
             (Some(own), Some(&bank)) if own != bank => Self::Differs { own, bank },
             (Some(own), _) => Self::Same(own),
         }
@@ -112,13 +112,17 @@ impl Balance {
 
     pub(crate) fn text(self) -> String {
         match self {
-            Self::Same(own) | Self::Differs { own, .. } => own.to_string(),
+            Self::Same(own) | Self::Damaged(own) | Self::Differs { own, .. } => own.to_string(),
             Self::Absent => "–".to_owned(),
         }
     }
 
-    /// Names the balance on the committed chain, if it is a different one.
+    /// Says why this is not the bank's balance: by naming that, if it is known.
     pub(crate) fn difference(self) -> Option<String> {
-        if let Self::Differs { bank, .. } = self { Some(format!("bank: {bank}")) } else { None }
+        match self {
+            Self::Differs { bank, .. } => Some(format!("bank: {bank}")),
+            Self::Damaged(_) => Some("damaged".to_owned()),
+            Self::Same(_) | Self::Absent => None,
+        }
     }
 }

@@ -148,7 +148,11 @@ impl<'a> BankLayer<'a> {
         let indexes = mark.blocks.iter().map(|block| Index(block.height));
         let mut shown = indexes.filter_map(|index| world.server(mark.id)?.block_at(index));
         let believed = shown.find(|block| self.disputed.contains(block));
-        usual.or_else(|| Some(CaptionText::new(Tone::Plain, [lies::payments(believed?)])))
+        usual.or_else(|| {
+            let (index, payments) =
+                believed.map(|block| (block.height(), lies::payments(block)))?;
+            Some(CaptionText::new(Tone::Plain, [format!("block {index}: {payments}"), payments]))
+        })
     }
 }
 

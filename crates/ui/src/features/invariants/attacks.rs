@@ -56,7 +56,8 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) 
     if row.outcome() == Outcome::Survived && !has_worked {
         return Some(false);
     }
-    Some(match row.result {
+    let result = if let Finding::SoFar(finding) = &row.result { finding } else { &row.result };
+    Some(match *result {
         Finding::Elected { leader, after, paid_once } => {
             let mut requests = world.clients().flat_map(|client| client.requests());
             let is_paid = requests.any(|state| {
@@ -84,6 +85,7 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) 
             simulation.checkers().accountability()?.lies().any(|(_, lie)| lie.liar == liar)
         }
         Finding::NoLoss | Finding::Awaited => true,
+        Finding::SoFar(_) => false,
         Finding::Broken => !simulation.checkers().is_clean(),
         Finding::Undoable(_) | Finding::Lost(_) | Finding::LostInThisRun => has_lost,
         // These take a reload or a sandbox, which a run on its own does not have.

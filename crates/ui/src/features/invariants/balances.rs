@@ -4,6 +4,7 @@
 use super::checks::{Checked, require};
 use super::record::Record;
 use crate::features::balances::{Balance, ServerBalances, Standing};
+use crate::model::queries::running;
 use raftbank_sim::sim::Simulation;
 
 pub(super) fn check(simulation: &Simulation, record: &Record, all: &[ServerBalances]) -> Checked {
@@ -28,6 +29,16 @@ pub(super) fn check(simulation: &Simulation, record: &Record, all: &[ServerBalan
 
         // After a reload, the checkers know no ledger from before their first snapshot.
         let Some(ledger) = committed.balances_at(index) else { continue };
+
+        // A server that has lost blocks may be marked, but only while no running one has the last.
+        let world = simulation.world();
+        let last = committed.block(committed.height());
+        let is_damaged = world.server(balances.server).unwrap().raft().is_abstaining()
+            && running(world).all(|server| server.block_at(committed.height()) != last);
+        let marked = ledger.iter().map(|&(account, own)| (account, Balance::Damaged(own)));
+        if is_damaged && marked.eq(balances.rows.iter().copied()) {
+            continue;
+        }
         let expected =
             ledger.iter().zip(committed.balances().iter()).map(|(&(account, own), &(_, bank))| {
                 (

@@ -108,11 +108,11 @@ pub fn describe(simulation: &Simulation, found: &Violation) -> String {
     match (Loss::all(simulation).first(), gap) {
         (Some(loss), Some(gap)) if gap.explains(loss) => {
             let payment = loss.payment;
-            return format!("{} lost {}. {}", payment.to, payment.amount, gap.sentence(""));
+            return format!("{} lost {}. {}", payment.to, payment.amount, gap.sentence());
         }
         (Some(loss), _) => return loss.describe(),
         (None, Some(gap)) if found.property != Property::StateMachineSafety => {
-            return gap.sentence("the committed ");
+            return gap.sentence();
         }
         (None, _) => {}
     }
@@ -169,12 +169,11 @@ impl<'a> Gap<'a> {
         loss.kind == LossKind::Moved(0) && loss.payment.index() == Some(self.block.height())
     }
 
-    /// Says what the leader lacks. `article` goes before the block's name.
-    fn sentence(&self, article: &str) -> String {
+    fn sentence(&self) -> String {
         let (leader, index) = (self.leader, self.block.height());
         let own = leader.block_at(index).filter(|block| block.term() == leader.raft().term());
         let another = if own.is_some() { " and wrote another in its place" } else { "" };
-        format!("{} became leader without {article}{}{another}.", leader.id(), block(index))
+        format!("{} became leader without the committed {}{another}.", leader.id(), block(index))
     }
 }
 

@@ -185,8 +185,14 @@ impl Headline {
                 let contacts = Contacts::of(&world.view(), *leader).expect("it runs");
                 let unheard = Vec::from_iter(contacts.unheard());
                 let count = unheard.len();
+                let deaf =
+                    Vec::from_iter(contacts.heard.counted.difference(&contacts.listeners.counted));
+                let also = match deaf[..] {
+                    [] => String::new(),
+                    _ => format!(", and {} cannot hear it", list(deaf)),
+                };
                 format!(
-                    "{} {} {leader}, but {} answers are lost. A leader commits a block only once a \
+                    "{} {} {leader}, but {} answers are lost{also}. A leader commits a block only once a \
                      majority has answered.",
                     list(&unheard),
                     plural(count, "hears", "hear"),
@@ -237,7 +243,7 @@ impl Headline {
                     "{leader} is the only member, so its own vote is a majority. If it crashes, the bank stops."
                 ),
                 _ => format!(
-                    "{leader} won the election for term {term}. Each of its heartbeats resets a \
+                    "{leader} won the election for term {term}. Each heartbeat that arrives resets a \
                      follower’s election timeout."
                 ),
             };

@@ -64,11 +64,11 @@ impl Loss {
 impl Losses {
     pub(crate) fn describe(&self) -> String {
         let (first, total) = (self.first.describe(), thousands(self.total));
-        match self.count - 1 {
-            0 => first,
-            others => format!(
-                "{first} With {}, the loss is {total}.",
-                count_in_words(others, "other payment")
+        match self.count {
+            1 => first,
+            count => format!(
+                "The loss is {total}, in {}. In the first, {first}",
+                count_in_words(count, "payment")
             ),
         }
     }

@@ -33,5 +33,8 @@ fn captions_mark_the_liar_and_show_each_version_of_the_disputed_block() {
         }
     }
     captions_seen.sort_unstable();
-    assert_eq!(captions_seen, [("Alice pays Bob 4", 3), ("lied", 1), ("nobody pays", 1)]);
+    assert_eq!(
+        captions_seen,
+        [("block 2: Alice pays Bob 4", 3), ("block 2: nobody pays", 1), ("lied", 1)]
+    );
 }

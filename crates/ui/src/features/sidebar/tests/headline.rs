@@ -47,7 +47,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S2; Alice: transfer Bob 1; run 20ms
           S2 is the leader. All five servers are up.
           At 0.323 s, S2 was the leader. All five servers were up.
-          S2 won the election for term 1. Each of its heartbeats resets a follower’s election timeout.
+          S2 won the election for term 1. Each heartbeat that arrives resets a follower’s election timeout.
         cluster servers=1 leader=S1
           S1 is the leader. The only server is up.
           At 0.323 s, S1 was the leader. The only server was up.
@@ -83,7 +83,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S2; network delay=10ms-30ms corruption=50%
           S2 is the leader. 50% of messages are damaged, and discarded.
           At 0.323 s, S2 was the leader. 50% of messages were damaged, and discarded.
-          S2 won the election for term 1. Each of its heartbeats resets a follower’s election timeout.
+          S2 won the election for term 1. Each heartbeat that arrives resets a follower’s election timeout.
         cluster leader=S1; members S1-S2; run 2s; crash S2
           S1 is still the leader. One of two members has crashed.
           At 0.323 s, S1 was still the leader. One of two members had crashed.

@@ -39,7 +39,7 @@ fn a_violation_names_those_affected_and_links_to_its_cause() {
     ];
     let output: String = rules.into_iter().map(narrated).collect();
     expect![[r#"
-        Bob lost 4. S3 became leader without block 2 and wrote another in its place.
+        Bob lost 4. S3 became leader without the committed block 2 and wrote another in its place.
         - Go to the vote that did it: S2 voted for S3 at 0.885 s
           15 of 19 invariants still hold.
         S3 voted twice in term 1: for S1 and for S2.

@@ -117,6 +117,8 @@ fn server(id: ServerId, node: &Node) -> String {
             .then(|| "has lost blocks, and votes only for a log that has them".to_owned()),
         (!node.tricks().is_empty()).then(|| format!("told to lie: {:?}", node.tricks())),
         server.mining().map(|mining| format!("mining block {}", mining.height())),
+        (raft.unconfirmed_reads() > 0)
+            .then(|| format!("holds {} unconfirmed balance checks", raft.unconfirmed_reads())),
         Some(format!("members {}", raft.membership())),
         Some(format!("has applied block {}", server.applied())),
         Some(format!("ledger [{}]", joined(server.committed_ledger().balances().values()))),
