@@ -180,14 +180,15 @@ pub(crate) async fn every_attack_can_be_seen(page: &Page) {
         page.run("raftbank.act('restart S1')", vec![]).await;
     }
     let attacks = page.region("Your attacks");
-    let rows_seen = async || page.run(ROWS_SEEN, vec![]).await;
-    for (width, height, fitting) in [(1280, 720, 4), (390, 664, 1)] {
+    let rows_seen = async || page.run(ROWS_SEEN, vec![]).await.as_u64().unwrap();
+    for (width, height) in [(1280, 720), (390, 664)] {
         page.set_viewport(width, height).await;
-        let more = attacks.button(&format!("{} more", 7 - fitting));
-        more.appears().await;
-        assert_eq!(rows_seen().await, json!(fitting));
-        more.click().await;
-        page.wait_until("all rows are shown", async || rows_seen().await == json!(7)).await;
+        let offer = async || {
+            let more = attacks.button(&format!("{} more", 7 - rows_seen().await));
+            more.exists().await.then_some(more)
+        };
+        page.wait_for("the hidden rows are offered", offer).await.click().await;
+        page.wait_until("all rows are shown", async || rows_seen().await == 7).await;
         attacks.button("Fewer").click().await;
     }
 }

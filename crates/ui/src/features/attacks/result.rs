@@ -43,8 +43,7 @@ pub(super) fn has_committed_since(attack: &Attack, simulation: &Simulation) -> b
     BankChain::of(simulation).height() > attack.met.last_index
 }
 
-/// Finds what has followed from an attack on a bank that works. Returns `None` while
-/// more may follow.
+/// Finds what has followed from an attack on a bank that works. Returns `None` while more may follow.
 pub(super) fn find(attack: &Attack, branches: &Branches) -> Option<Finding> {
     let (simulation, world) = (branches.shown(), branches.shown().world());
     match attack.action {

@@ -109,7 +109,7 @@ fn is_on_own_side(server: usize, at: &Rect, groups: &[Vec<usize>], layout: &Layo
 /// Whether a caption stays clear of the cut where that bends around a server of another group.
 fn is_clear_of_cut(server: usize, at: &Rect, groups: &[Vec<usize>], layout: &Layout) -> bool {
     let mut others = groups.iter().filter(|group| !group.contains(&server)).flatten();
-    let least = layout.sizes.backdrop_padding() + MOAT + CUT_ROOM;
+    let least = layout.sizes.radius * LEADER + layout.sizes.backdrop_padding() + CUT_ROOM;
     others.all(|other| at.distance(layout.servers[*other].at) > least)
 }
 
