@@ -237,7 +237,8 @@ impl<'a> RequestHistory<'a> {
 
         // Without a leader that can commit it, the block is stranded wherever it still exists.
         let servers = context.world.nodes().map(|(id, _)| id);
-        let has_it = |id: &ServerId| is_on_disk(*id) || context.server(*id).is_some_and(is_in_log);
+        // A running server that has dropped it does not count, although its disk may lag behind.
+        let has_it = |id: &ServerId| context.server(*id).map_or_else(|| is_on_disk(*id), is_in_log);
         let holders: Vec<ServerId> = servers.filter(has_it).collect();
         if !holders.is_empty() {
             return BlockFate::Stranded(holders);

@@ -95,8 +95,10 @@ impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Awaited => write!(f, "No result yet."),
-            Self::SoFar(finding) => write!(f, "{finding} Whether the bank survives is still open."),
-            Self::Broken => write!(f, "An invariant is violated. No money is known to be lost."),
+            Self::SoFar(finding) => write!(f, "{finding} No final result yet."),
+            Self::Broken => {
+                write!(f, "This run violates an invariant. No money is known to be lost.")
+            }
             Self::Unknowable => write!(f, "The page cannot tell what harm that did."),
             Self::Undoable(harm) | Self::Lost(harm) => harm.fmt(f),
             Self::LostInThisRun => write!(f, "Money was lost in this run."),

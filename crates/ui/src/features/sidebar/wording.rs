@@ -227,8 +227,10 @@ impl Headline {
     /// Explains a working leader: by its election if nobody is absent, and else by its majority.
     fn why_it_leads(&self, leader: ServerId, world: &World) -> String {
         let view = world.view();
-        let cut_off = self.servers(Absence::CutOff);
         let mut supporters = view.authority(leader).expect("it can commit").supporters;
+        // A learner could commit nothing even if it were connected.
+        let mut cut_off = self.servers(Absence::CutOff).to_vec();
+        cut_off.retain(|id| supporters.members.is_voter(*id));
         supporters.counted.retain(|id| !self.servers(Absence::OtherChain).contains(id));
         if !supporters.is_quorum() {
             return "In this bank, a server keeps a block that it knows is committed. So too few \
@@ -251,7 +253,7 @@ impl Headline {
             "Committing a block takes a majority, not every server".to_owned()
         } else {
             let they = plural(cut_off.len(), "it", "they");
-            format!("{} can’t reach a majority, so {they} can’t commit anything", names(cut_off))
+            format!("{} can’t reach a majority, so {they} can’t commit anything", names(&cut_off))
         };
         let are = plural(reached.len(), "is", "are");
         let majority = list(&reached);

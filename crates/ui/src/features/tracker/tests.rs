@@ -4,6 +4,7 @@ use super::{Follower, RowState, Tracker};
 use crate::features::workspace::testing::{Bank, advance, from_history};
 use crate::testing::{play, sample_random_run};
 use expect_test::expect;
+use raftbank_bank::base::Index;
 use raftbank_bank::client::Status;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::{Branches, History};
@@ -283,4 +284,22 @@ impl Follower {
         self.update(bank);
         self.tracker(bank.shown())
     }
+}
+
+#[test]
+fn a_block_is_overwritten_once_the_log_drops_it_although_the_disk_lags() {
+    let bank = play(
+        "cluster servers=3 leader=S2; isolate S2; Alice: transfer Bob 10 via S2; run 3s; heal",
+    );
+    let mut simulation = bank.shown().clone();
+    let old_block = |simulation: &Simulation| {
+        simulation.world().server("S2".parse().unwrap())?.block_at(Index(2)).cloned()
+    };
+    let stranded = old_block(&simulation);
+    while old_block(&simulation) == stranded {
+        simulation.step();
+    }
+    let request = simulation.world().clients().next().unwrap().requests()[0].request.id;
+    let rows = text(&Tracker::of(&simulation, request).unwrap());
+    assert!(rows.contains("DeadEnd: Mined into block 2  overwritten"), "{rows}");
 }
