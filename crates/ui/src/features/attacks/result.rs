@@ -14,7 +14,6 @@ use raftbank_bank::bank::{self, Operation, Verdict};
 use raftbank_bank::base::{AccountId, Index, ServerId, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::Status;
-use raftbank_sim::check::Committed;
 use raftbank_sim::sim::history::{Branches, LeaderSpan, Loss, MarkKind};
 use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
 use std::ops::Range;
@@ -95,7 +94,7 @@ fn end_of_attack(later: &[Stamped]) -> Option<Time> {
 
 /// Whether another block was committed in place of one from this leader's term.
 fn has_stranded_block(old: LeaderSpan, branches: &Branches) -> bool {
-    let (world, committed) = (branches.shown().world(), branches.shown().checkers().committed());
+    let (world, committed) = (branches.shown().world(), BankChain::of(branches.shown()));
     let is_stranded = |block: &Block| {
         let winner = committed.block(block.height());
         block.term() == old.term && winner.is_some_and(|winner| winner.term() > old.term)
@@ -144,7 +143,7 @@ fn lie(liar: ServerId, simulation: &Simulation) -> Option<Finding> {
 
 /// Reports the payments that the servers have recovered: those before the next leader's first block.
 pub(super) fn recovered(power_cut_at: Time, branches: &Branches) -> Option<Finding> {
-    let committed = branches.shown().checkers().committed();
+    let committed = BankChain::of(branches.shown());
     let mut spans = branches.viewed().history().leader_spans().iter();
     let first_term = spans.find(|led| led.span.from > power_cut_at)?.term;
     let is_new = |index: &u64| {
@@ -180,15 +179,15 @@ fn payee_after_retry(attack: &Attack, world: &World) -> Option<AccountId> {
     matches!(state.status, Status::Done { verdict: Verdict::Committed { .. }, .. }).then_some(to)
 }
 
-/// Whether a power cut has anything to lose, as far as the invariant checkers' copy of the
-/// committed chain shows. Payments may hide under a snapshot, so that counts as yes.
+/// Whether a power cut has anything to lose, as far as the bank's chain shows. Payments may hide
+/// under a snapshot, so that counts as yes.
 pub(crate) fn has_payments(simulation: &Simulation) -> bool {
-    let committed = simulation.checkers().committed();
+    let committed = BankChain::of(simulation);
     payments(committed, committed.height()) != Some(0)
 }
 
 /// Counts the payments that moved money up to a block. Returns `None` if a snapshot hides some.
-fn payments(committed: &Committed, height: Index) -> Option<usize> {
+fn payments(committed: BankChain, height: Index) -> Option<usize> {
     let applied = |index| {
         let receipts = committed.block(Index(index))?.receipts();
         Some(receipts.filter(|(_, outcome)| *outcome == bank::Outcome::Applied).count())

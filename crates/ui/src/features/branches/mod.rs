@@ -11,6 +11,7 @@ mod tests;
 
 use crate::features::workspace::ledger::role;
 use crate::model::queries;
+use crate::model::standing::BankChain;
 use crate::model::workspace::requests::{RequestSummary, pending, refused_requests};
 use raftbank_bank::base::{Index, Span, Time};
 use raftbank_sim::sim::history::{Branch, BranchId, Branches};
@@ -66,7 +67,7 @@ fn summarize(pair: [&Branch; 2]) -> String {
     let pause = without_leader(new, since).0.saturating_sub(without_leader(old, since).0);
     // These are the two committed heights. The match below takes their difference.
     let [ahead, behind] =
-        [new, old].map(|branch| branch.shown().checkers().committed().height().0 as usize);
+        [new, old].map(|branch| BankChain::of(branch.shown()).height().0 as usize);
 
     // A long pause gets a sentence of its own, which comes first and names the branch.
     let is_long = Span(pause) >= LEADERLESS_MIN;
@@ -111,7 +112,7 @@ fn without_leader(branch: &Branch, since: Time) -> Span {
 
 /// Returns the first index at which the two committed chains have different blocks.
 fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
-    let (one, other) = (one.checkers().committed(), other.checkers().committed());
+    let (one, other) = (BankChain::of(one), BankChain::of(other));
     let low = one.base().max(other.base()).0;
     let mut indexes = (low..=one.height().min(other.height()).0).map(Index);
     indexes.find(|index| one.block(*index) != other.block(*index))
@@ -121,7 +122,7 @@ fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
 /// states.
 fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
     let worlds = pair.map(Simulation::world);
-    let committed = pair.map(|simulation| simulation.checkers().committed());
+    let committed = pair.map(BankChain::of);
     let row = |what: String, values| ComparisonRow { what, values, requests: [None; 2] };
     let or_dash = |text: Option<String>| text.unwrap_or_else(|| "–".to_owned());
     let term = |world: &World| or_dash(world.view().latest_term().map(|term| term.to_string()));
@@ -132,7 +133,7 @@ fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
         row("Committed blocks".to_owned(), committed.map(|chain| chain.height().to_string())),
     ];
     for client in queries::client_ids(worlds[0]) {
-        let balances = committed.map(|chain| chain.balance_at(client.account(), chain.height()));
+        let balances = committed.map(|chain| chain.balance(client.account()));
         let balances = balances.map(|balance| or_dash(balance.map(|amount| amount.to_string())));
         rows.push(row(client.to_string(), balances));
     }

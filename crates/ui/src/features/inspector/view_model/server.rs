@@ -158,7 +158,7 @@ pub(crate) fn chain(
     paged_to: Option<u64>,
     selected: Option<Index>,
 ) -> Option<Chain> {
-    let (world, checkers) = (simulation.world(), simulation.checkers());
+    let (world, chain) = (simulation.world(), BankChain::of(simulation));
     let server = world.server(id)?;
 
     let own_tip = server.raft().last_index().0;
@@ -174,7 +174,7 @@ pub(crate) fn chain(
     let cell = |index: u64| {
         let block = server.block_at(Index(index));
         // As in the diagram, a block may be committed before this server learns of it.
-        let agreed = checkers.committed().block(Index(index));
+        let agreed = chain.block(Index(index));
         let is_committed = agreed.map_or(index <= commit, |agreed| Some(agreed) == block);
         let state = match block {
             None => CellState::Missing,
