@@ -129,6 +129,7 @@ pub(crate) const TESTS: &[Test] = tests![
     sidebar::a_double_press_acts_once_by_mouse_finger_and_key,
     sidebar::a_reload_says_what_was_recovered,
     sidebar::every_attack_can_be_seen [Firefox, WebKit],
+    sidebar::every_attack_can_be_seen_on_a_phone,
     faults::the_inspector_explains_a_server,
     faults::a_stuck_payment_is_explained_and_unblocked,
     faults::load_and_chaos_survive_a_reload,

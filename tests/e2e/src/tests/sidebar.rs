@@ -181,14 +181,17 @@ pub(crate) async fn every_attack_can_be_seen(page: &Page) {
     }
     let attacks = page.region("Your attacks");
     let rows_seen = async || page.run(ROWS_SEEN, vec![]).await.as_u64().unwrap();
-    for (width, height) in [(1280, 720), (390, 664)] {
-        page.set_viewport(width, height).await;
-        let offer = async || {
-            let more = attacks.button(&format!("{} more", 7 - rows_seen().await));
-            more.exists().await.then_some(more)
-        };
-        page.wait_for("the hidden rows are offered", offer).await.click().await;
-        page.wait_until("all rows are shown", async || rows_seen().await == 7).await;
-        attacks.button("Fewer").click().await;
-    }
+    let offer = async || {
+        let more = attacks.button(&format!("{} more", 7 - rows_seen().await));
+        more.exists().await.then_some(more)
+    };
+    page.wait_for("the hidden rows are offered", offer).await.click().await;
+    page.wait_until("all rows are shown", async || rows_seen().await == 7).await;
+    attacks.button("Fewer").click().await;
+    page.wait_until("the oldest rows are hidden", async || rows_seen().await < 7).await;
+}
+
+pub(crate) async fn every_attack_can_be_seen_on_a_phone(page: &Page) {
+    page.set_viewport(390, 664).await;
+    every_attack_can_be_seen(page).await;
 }
