@@ -11,6 +11,7 @@ use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Endpoint, ServerId, Set, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::layout::ServerKey;
+use raftbank_raft::base::random::percent;
 use raftbank_sim::sim::history::{Branches, LeaderSpan};
 use raftbank_sim::sim::{ActionKind, Circumstances, Simulation, Stamped, World};
 use serde::Deserialize;
@@ -225,9 +226,4 @@ fn cut_off(met: &Circumstances) -> Vec<ServerId> {
         (lost.len() == 1 || 2 * voters(lost) < voters(&all)) && rest.all(|id| lost_by(id) == *lost)
     };
     all.iter().map(lost_by).filter(is_cut_off).min_by_key(Vec::len).unwrap_or_default()
-}
-
-/// Formats a rate in parts per million: `85%`, `0.5%`.
-fn percent(per_million: u32) -> String {
-    format!("{}%", f64::from(per_million) / 1e4)
 }
