@@ -64,6 +64,6 @@ fn Root(Props { view, send }: &Props) -> Html {
             html! { <ChangePage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
         }
         ToolView::Grade { fragment } => html! { <GradePage fragment={fragment.clone()} {send} /> },
-        ToolView::LogViewer => html! { <main class="app log-viewer"><LogViewer {send} /></main> },
+        ToolView::LogViewer => html! { <LogViewer {send} /> },
     }
 }

@@ -320,9 +320,10 @@ impl Component for LogViewer {
         // Keep the sidebar visible during a quick re-read after a pattern changes.
         let is_slow =
             |reading: &&Reading| reading.reason != Reason::Reworded || reading.done.is_some();
+        let report = sidebar.map(|_| "report");
         html! {
-            <div class="log-viewer-parts" {ondrop}>
-                <aside class={classes!("sidebar", sidebar.is_some().then_some("report"))} aria-label="Sidebar">
+            <main class={classes!("app", "log-viewer", self.log.as_ref().map(|_| "with-log"))} {ondrop}>
+                <aside class={classes!("sidebar", report)} aria-label="Sidebar" data-mode={report}>
                     if let Some(notice) = &self.notice {
                         <p class="notice" role="alert">{ notice }</p>
                     }
@@ -335,7 +336,7 @@ impl Component for LogViewer {
                     }
                 </aside>
                 { main }
-            </div>
+            </main>
         }
     }
 }

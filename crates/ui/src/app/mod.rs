@@ -36,7 +36,7 @@ use crate::model::selection::Panel;
 use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};
 use crate::platform::{browser, crash_journal};
-use crate::runtime::controller::{PageModel, Sidebar};
+use crate::runtime::controller::{PageModel, Sidebar, SidebarStyle};
 use crate::runtime::driver::{Runtime, prepare};
 use crate::widgets::press::{on, press};
 use std::rc::Rc;
@@ -116,7 +116,7 @@ pub fn App() -> Html {
     let view_state = page.state.look;
     let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
     let menu_is_open = view_state.panel == Some(Panel::Menu);
-    let menu_is_in_sidebar = page.is_phone && page.learn.is_none();
+    let menu_is_in_sidebar = page.is_narrow && page.learn.is_none();
     let is_sharing = view_state.panel == Some(Panel::Share);
     let tool = match page.tool.clone() {
         Some(Tool::Lab(fragment)) => Some(ToolView::Lab { fragment, is_sharing }),
@@ -150,6 +150,7 @@ pub fn App() -> Html {
     let has_steps = page.has_compare_steps();
     let offered = page.actions.as_ref();
     let tour = page.narration.step().map(|step| &step.tour);
+    let sidebar_style = SidebarStyle::of(page);
     // These classes tell the stylesheets what is shown. With `:has()` instead, the browser would
     // search the whole page in every frame.
     let class = classes!(
@@ -158,10 +159,11 @@ pub fn App() -> Html {
         (page.compare.is_some() || page.race.is_some()).then_some("comparing"),
         (matches!(page.sidebar, Sidebar::Compare(_)) && page.display == Display::Page)
             .then_some("with-sides"),
+        page.compare.as_ref().filter(|view| !view.is_in_lesson).map(|_| "with-compare-bar"),
         page.race.as_ref().map(|_| "racing"),
         has_steps.then_some("in-steps"),
         page.share.as_ref().is_some_and(|share| share.preview.is_some()).then_some("previewing"),
-        matches!(page.sidebar, Sidebar::Panel(_)).then_some("with-panel"),
+        sidebar_style.page_classes.clone(),
         page.timeline.has_tabs().then_some("branched"),
         page.timeline.is_pair.then_some("two"),
         page.timeline.is_past.then_some("in-past"),
@@ -186,7 +188,7 @@ pub fn App() -> Html {
                 } else {
                     { main_picture(page, &send) }
                 }
-                { sidebar::view(page, &send, &choose) }
+                { sidebar::view(page, &sidebar_style, &send, &choose) }
                 <>{ for offered.map(|offered| actions(offered, &send)) }</>
                 if has_workspace {
                     { workspace_view(&page.state, &page.details.views, headline, &send) }

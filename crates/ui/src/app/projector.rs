@@ -18,7 +18,7 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     let is_open = quiz.is_some_and(|(_, answers)| !answers.iter().any(is_right));
     html! {
         <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
-            <aside aria-label="Sidebar" aria-live="polite">
+            <aside aria-label="Sidebar" aria-live="polite" data-mode="slide">
                 <h1 class="headline">{ prose::plain(headline) }</h1>
                 if let Some(result) = step.and_then(|step| step.tour.feedback.as_ref()) {
                     <p class="slide-result">{ result }</p>

@@ -21,13 +21,16 @@ use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
 use crate::platform::address::Display;
 use crate::platform::{address, browser};
-use crate::runtime::controller::{OpenPanel, PageModel, Sidebar};
+use crate::runtime::controller::{
+    GuideState, OpenPanel, PageModel, Sidebar, SidebarStyle, TrackerRoom,
+};
 use yew::prelude::*;
 
 /// Renders the sidebar. *Your attacks* has one place below every content, so that *Next* keeps the
 /// focus.
 pub(crate) fn view(
     page: &PageModel,
+    style: &SidebarStyle,
     send: &Callback<Command>,
     choose: &Callback<Option<Command>>,
 ) -> Html {
@@ -39,7 +42,8 @@ pub(crate) fn view(
     // The list of banks shows the notice itself, because its end can be far out of view.
     let has_notice = matches!(page.sidebar, Sidebar::Panel(OpenPanel::Banks(_)));
     html! {
-        <aside class={classes!("sidebar", is_panel.then_some("inspect"))} aria-label="Sidebar">
+        <aside class={classes!("sidebar", is_panel.then_some("inspect"), style.parts.clone())} aria-label="Sidebar"
+            data-mode={style.mode.word()} data-tracker={style.tracker.map(TrackerRoom::word)} data-guide={style.guide.map(GuideState::word)}>
             if let Some(title) = page.sandbox_line() { { attacks::sandbox(title, send) } }
             { content(page, send, choose) }
             { attacks.unwrap_or_default() }
@@ -59,7 +63,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
             banks::panel(list, &context, send)
         }
         Sidebar::Panel(OpenPanel::Settings(view)) => settings::panel(view, send),
-        Sidebar::Panel(OpenPanel::HandIn(form)) => hand_in::panel(form, page.is_phone, send),
+        Sidebar::Panel(OpenPanel::HandIn(form)) => hand_in::panel(form, page.is_narrow, send),
         Sidebar::Panel(OpenPanel::Share) => {
             page.share.as_ref().map(|shared| share::panel(shared, send)).unwrap_or_default()
         }

@@ -29,7 +29,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let liars = &page.settings.liars;
     let shows_bank = page.tool.is_none();
     // On a phone a warning would displace the invitation, and a sandbox says what is amiss in it.
-    let shows_warnings = shows_bank && !(page.is_phone && page.sandbox.is_some());
+    let shows_warnings = shows_bank && !(page.is_narrow && page.sandbox.is_some());
     let off = if shows_warnings { page.rules_off } else { 0 };
 
     // A button of the navigation is pressed while its part is shown.
@@ -51,17 +51,35 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
     let way_back = if is_over_lesson { "Lesson" } else { "Bank" };
     let is_sharing = view_state.panel == Some(Panel::Share);
-    let nav_button = |name: &'static str, is_active: bool, command: Command| {
-        html! { <button aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
+    let nav_button = |name: &'static str, class: &'static str, is_active: bool, command| {
+        html! { <button {class} aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
     };
+
+    // A lesson says for itself which Raft it shows.
+    let is_as_in_paper =
+        page.settings.rules.are_as_in_paper() && shows_bank && !is_learning && !is_comparing;
+    let liar = liars.first().filter(|_| shows_warnings);
+    // The race, Change Raft, grading and an example have nothing of the user's bank.
+    let has_status =
+        !is_racing && !is_changing && !is_grading && page.status != SaveStatus::Example;
+    let is_inviting = !is_comparing && !is_changing && shows_bank && page.learn.is_none();
+    let offers_tour = !is_comparing && !is_changing && (is_inviting || !shows_bank);
+    let class = classes!(
+        "top",
+        (off > 0 || is_as_in_paper || liar.is_some()).then_some("has-warning"),
+        (has_status && page.status.advice().is_some()).then_some("has-advice"),
+        (has_status && page.status.is_warning()).then_some("is-unsaved"),
+        is_inviting.then_some("has-invitation"),
+        offers_tour.then_some("has-tour")
+    );
     html! {
-        <header class="top">
+        <header {class}>
             <p class="brand">{ Icon::Logo.view() }<span>{ "Raftbank" }</span></p>
             if is_comparing {
                 <p class="what">{ "The same payments under Raft and under Bitcoin’s rule." }</p>
             } else if is_changing {
                 <p class="what">{ "Change a rule, and the page searches for a run that goes wrong." }</p>
-            } else if shows_bank && page.learn.is_none() {
+            } else if is_inviting {
                 <p class="what invitation">
                     <span class="in-full">{ introduction(page.members) }</span>
                     <span class="in-short">{ "A Raft blockchain bank." }</span>
@@ -73,19 +91,17 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                     { format!("{} {} off", count(off, "rule"), plural(off, "is", "are")) }
                 </button>
             }
-            // A lesson says for itself which Raft it shows.
-            if page.settings.rules.are_as_in_paper() && shows_bank && !is_learning && !is_comparing {
+            if is_as_in_paper {
                 <button class="off paper" title="No pre-vote and no check-quorum. Settings has the way back." onclick={press(send, Command::Show(Some(Panel::Rules)))}>
                     { "Raft as in the paper" }
                 </button>
             }
-            if let Some(liar) = liars.first().filter(|_| shows_warnings) {
+            if let Some(liar) = liar {
                 <button class="off" onclick={press(send, Command::Select(Some(Selection::Server(*liar))))}>
                     { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
                 </button>
             }
-            // The race, Change Raft, grading and an example have nothing of the user's bank.
-            if !is_racing && !is_changing && !is_grading && page.status != SaveStatus::Example {
+            if has_status {
                 { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
             }
             <nav aria-label="Main">
@@ -93,15 +109,15 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                     <button onclick={press(send, Command::Return)}>{ way_back }</button>
                 } else if is_changing {
                     <button onclick={press(send, change.clone())}>{ "Bank" }</button>
-                } else if shows_bank && page.learn.is_some() {
-                    <button onclick={press(send, Command::Learn)}>{ way_back }</button>
-                } else {
+                } else if offers_tour {
                     <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                } else {
+                    <button onclick={press(send, Command::Learn)}>{ way_back }</button>
                 }
-                { nav_button("Learn", is_learning, Command::Learn) }
-                { nav_button("Compare", is_comparing, compare) }
-                { nav_button("Change Raft", is_changing, change) }
-                { nav_button("Share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
+                { nav_button("Learn", "to-learn", is_learning, Command::Learn) }
+                { nav_button("Compare", "to-compare", is_comparing, compare) }
+                { nav_button("Change Raft", "to-change", is_changing, change) }
+                { nav_button("Share", "to-share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
             </nav>
             <button class="more-button" aria-label="More" aria-expanded={menu_is_open.to_string()} onclick={press(send, Command::Show((!menu_is_open).then_some(Panel::Menu)))}>
                 { if menu_is_open { Icon::Close.view() } else { Icon::Dots.view() } }

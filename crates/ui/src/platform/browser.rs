@@ -179,9 +179,9 @@ pub(crate) fn text_zoom() -> f64 {
     size().filter(|size| *size > 0.0).map_or(1.0, |size| size / 16.0)
 }
 
-fn matches_media(media_query: &str) -> bool {
-    let query = window().match_media(media_query);
-    query.ok().flatten().is_some_and(|query| query.matches())
+/// Returns the name that `www/js/layout.js` has given to the window's width.
+fn width_name() -> Option<String> {
+    document().document_element()?.get_attribute("data-width")
 }
 
 pub(crate) fn prefers_reduced_motion() -> bool {
@@ -194,15 +194,15 @@ pub(crate) fn prefers_reduced_motion() -> bool {
 }
 
 /// Returns the size class to lay out for. A projector and an embed count as narrow, because they
-/// need a phone's fewer, larger labels. The breakpoint matches the stylesheets.
+/// need a phone's fewer, larger labels.
 pub fn screen_size(display: Display) -> ScreenSize {
-    let is_narrow = display != Display::Page || matches_media("(max-width: 48rem)");
+    let is_narrow = display != Display::Page || width_name().as_deref() == Some("narrow");
     if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
 }
 
 /// Returns the number of workspace views that fit side by side.
 pub(crate) fn max_open_views() -> usize {
-    if matches_media("(min-width: 100rem)") { 2 } else { 1 }
+    if width_name().as_deref() == Some("wide") { 2 } else { 1 }
 }
 
 /// Sets an attribute of the root element. An empty value removes it.

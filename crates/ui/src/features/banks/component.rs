@@ -15,12 +15,10 @@ pub(crate) fn status_button(
     is_list_open: bool,
     send: &Callback<Command>,
 ) -> Html {
-    let tone = match status {
-        SaveStatus::Saved => "saved",
-        // Nobody expects a lesson to be saved, so that is no warning.
-        SaveStatus::Lesson => "",
-        _ => "unsaved",
-    };
+    let tone = classes!(
+        (*status == SaveStatus::Saved).then_some("saved"),
+        status.is_warning().then_some("unsaved")
+    );
     let toggle = Command::Show((!is_list_open).then_some(Panel::Banks));
     html! {
         <div class={classes!("save-status", tone)} role="status" aria-label="Saving">

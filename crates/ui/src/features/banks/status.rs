@@ -34,6 +34,11 @@ impl SaveStatus {
         if self.is_saved() { "Saved" } else { "Not saved" }
     }
 
+    /// Whether the visitor should know that nothing is saved. Nobody expects that of a lesson.
+    pub(crate) fn is_warning(&self) -> bool {
+        !matches!(self, Self::Saved | Self::Lesson)
+    }
+
     /// Returns the reason why what is shown is not saved, and the remedy.
     pub(crate) fn advice(&self) -> Option<&'static str> {
         Some(match self {

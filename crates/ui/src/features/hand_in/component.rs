@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 const HEADLINE_ID: &str = "hand-in-headline";
 
-pub(crate) fn panel(form: &HandInForm, is_phone: bool, send: &Callback<Command>) -> Html {
+pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> Html {
     let close = if form.is_from_learn { Command::Learn } else { Command::Show(None) };
     let row =
         |(title, status): &(String, String)| html! { <li>{ title }<span>{ status }</span></li> };
@@ -20,7 +20,7 @@ pub(crate) fn panel(form: &HandInForm, is_phone: bool, send: &Callback<Command>)
         }
         None => (
             "Hand in all your work with one link.",
-            handing_in(form, is_phone, send),
+            handing_in(form, is_narrow, send),
             "In the link",
         ),
     };
@@ -62,7 +62,7 @@ fn offer(offered: &OfferedLink, form: &HandInForm, send: &Callback<Command>) -> 
     }
 }
 
-fn handing_in(form: &HandInForm, is_phone: bool, send: &Callback<Command>) -> Html {
+fn handing_in(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="same" role="status">
@@ -71,7 +71,7 @@ fn handing_in(form: &HandInForm, is_phone: bool, send: &Callback<Command>) -> Ht
             </p>
             <>{ for form.warnings.iter().map(|warning| html! { <p class="notice">{ warning }</p> }) }</>
             if !form.rows.is_empty() {
-                { name_and_link(form, is_phone, send) }
+                { name_and_link(form, is_narrow, send) }
             }
             if form.can_delete {
                 { deletion(form, send) }
@@ -81,7 +81,7 @@ fn handing_in(form: &HandInForm, is_phone: bool, send: &Callback<Command>) -> Ht
 }
 
 /// Renders the name, the link and the buttons that pass it on. They wait for the link.
-fn name_and_link(form: &HandInForm, is_phone: bool, send: &Callback<Command>) -> Html {
+fn name_and_link(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> Html {
     let oninput =
         send.reform(|event: InputEvent| Command::HandIn(HandInCommand::Name(value_of(&event))));
     let button = |label: &'static str, class: &'static str, delivery| {
@@ -96,7 +96,7 @@ fn name_and_link(form: &HandInForm, is_phone: bool, send: &Callback<Command>) ->
             </label>
             <div class="delivery">
                 <input class="field wide" readonly=true aria-label="Link" {placeholder} value={form.link.clone().unwrap_or_default()} />
-                if is_phone {
+                if is_narrow {
                     { button("Send", "button", Delivery::Send) }
                 }
                 { button(if form.is_copied { "Copied" } else { "Copy" }, "button go", Delivery::Copy) }

@@ -39,7 +39,7 @@ pub(crate) fn body(page: &LessonPage, marking: Option<&Marking>, send: &Callback
                 { explanation(page.explanation.as_deref()) }
                 { marking }
                 if !page.counters.is_empty() {
-                    <ul class="counters" aria-label="Score">
+                    <ul class={classes!("counters", page.explanation.is_some().then_some("is-lost"))} aria-label="Score">
                         { for page.counters.iter().map(|(number, label)| html! { <li><b>{ number }</b>{ " " }{ *label }</li> }) }
                     </ul>
                 }

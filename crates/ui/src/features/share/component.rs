@@ -358,7 +358,7 @@ fn page(preview: &Preview, share: &Share, track: &Track, send: &Callback<Command
         <div {class} role="img" aria-label="Preview" inert=true ~style={size}>
             <div class="figure">{ Html::from_html_unchecked(preview.picture.to_string().into()) }</div>
             if let Some(narration) = cover {
-                <div class="preview-sidebar"><NarrationView {narration} {send} /></div>
+                <div class="preview-sidebar" data-mode="preview"><NarrationView {narration} {send} /></div>
             }
             if preview.has_clock {
                 <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView film={track.clone()} send={send.reform(Command::from)} /></div>

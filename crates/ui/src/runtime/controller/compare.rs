@@ -339,7 +339,7 @@ impl Controller {
         let diagram = ClusterDiagram::of(run, &view_state, &Emphasis::default(), None);
         let mut form = Controls::of(run, &diagram).form?;
         form.client.lines.clear();
-        form.is_overlay = self.is_phone();
+        form.is_overlay = self.is_narrow();
         form.offer_servers(run.world());
         Some(form)
     }

@@ -50,6 +50,7 @@ mod server_menu;
 mod settings;
 mod shortcuts;
 mod sidebar;
+mod sidebar_style;
 mod strip;
 mod switch;
 mod tamper;
@@ -69,6 +70,7 @@ pub(crate) use platform::{Effect, Platform};
 pub(crate) use playback::FAST_FORWARD_WORK_MS;
 pub(crate) use reload::SavedScreen;
 pub(crate) use sidebar::{OpenPanel, Sidebar};
+pub(crate) use sidebar_style::{GuideState, SidebarStyle, TrackerRoom};
 pub(crate) use update::Views;
 
 use super::session::{LoadTicket, Session};

@@ -70,7 +70,7 @@ pub(crate) struct PageModel {
     pub tool: Option<Tool>,
     pub display: Display,
     /// Whether this is the full page on a narrow screen.
-    pub is_phone: bool,
+    pub is_narrow: bool,
 
     // The driver adds these, because they depend on the painted diagram or on Share's link.
     /// The client cards and the other controls over the diagram.
@@ -166,7 +166,7 @@ impl Controller {
             notice: self.screen.notice.clone(),
             tool: self.navigation.tool.clone(),
             display: self.screen.display,
-            is_phone: self.is_phone(),
+            is_narrow: self.is_narrow(),
             controls: Rc::default(),
             share: None,
             printout: None,

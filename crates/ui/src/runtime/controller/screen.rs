@@ -114,19 +114,19 @@ impl Controller {
     pub(crate) fn press_in_diagram(&mut self, hit: Option<Selection>) {
         self.screen.notice = None;
         self.select(hit);
-        if hit.is_none() || self.is_phone() {
+        if hit.is_none() || self.is_narrow() {
             self.screen.state.look.paying = None;
         }
     }
 
     /// Whether this is the full page on a narrow screen.
-    pub(crate) fn is_phone(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.screen.state.form == ScreenSize::Narrow && self.screen.display == Display::Page
     }
 
     /// Closes the open client card on a phone, where it covers the sidebar.
     pub(super) fn uncover_sheet(&mut self) {
-        if self.is_phone() {
+        if self.is_narrow() {
             self.screen.state.look.paying = None;
         }
     }
@@ -134,7 +134,7 @@ impl Controller {
     /// Closes whatever hides the sidebar's banners.
     pub(crate) fn uncover_banners(&mut self) {
         self.screen.narrator.receipt = None;
-        self.screen.state.look.workspace &= !self.is_phone();
+        self.screen.state.look.workspace &= !self.is_narrow();
         self.select(None);
     }
 

@@ -140,7 +140,7 @@ impl Controller {
             Panel::Help => OpenPanel::Help,
             Panel::About => OpenPanel::About,
             Panel::Glossary => OpenPanel::Glossary,
-            Panel::Menu if self.is_phone() => OpenPanel::Menu,
+            Panel::Menu if self.is_narrow() => OpenPanel::Menu,
             // Elsewhere the menu lies over the page. Learn fills it.
             Panel::Menu | Panel::Learn => return None,
         })

@@ -145,7 +145,7 @@ impl Component for RacePage {
                     { picture::view(&race, pause) }
                     <>{ for self.tally.map(|tally| sidebar::result(tally, self.watch.options)) }</>
                 </Pane>
-                <aside class="sidebar" aria-label="Sidebar">
+                <aside class="sidebar" aria-label="Sidebar" data-mode="race">
                     { props.sidebar.clone().unwrap_or_else(|| sidebar::view(self, &race.headline, tell, &props.send)) }
                 </aside>
             </main>

@@ -1,0 +1,213 @@
+//! Tells the stylesheets what the sidebar shows, so that no selector has to infer it.
+
+use super::{OpenPanel, PageModel, Sidebar};
+use crate::features::attacks::Extent;
+use crate::features::lesson::page::LessonPage;
+use crate::features::narrator::Narration;
+use crate::features::sidebar::Tone;
+use crate::features::tracker::RowState;
+
+/// The attributes of the sidebar's element, and what the page's grid must know about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SidebarStyle {
+    pub mode: Mode,
+    /// A class for each part whose presence changes the others.
+    pub parts: Vec<&'static str>,
+    pub tracker: Option<TrackerRoom>,
+    pub guide: Option<GuideState>,
+    /// The classes of the page's root element that depend on the sidebar.
+    pub page_classes: Vec<&'static str>,
+}
+
+/// The sidebar's subject. It picks a row of the table in `headline.css`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    /// A notice, an alarm, a receipt, or the differences between two branches.
+    Notice,
+    Lesson,
+    Bank,
+    Compare,
+    Ending,
+    /// An alarm, the Tamper panel or a selection, with the guide below it.
+    Guided,
+    Inspector,
+    Message,
+    Settings,
+    /// Any other panel, such as Share, Tamper or *Find a failure*.
+    Panel,
+}
+
+/// How much of the tracker a phone shows beside the sidebar's other parts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TrackerRoom {
+    /// As many rows as the screen's height allows.
+    Rows,
+    OneRow,
+    Hidden,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum GuideState {
+    /// *Next* can be pressed.
+    Offering,
+    Playing,
+}
+
+impl SidebarStyle {
+    pub(crate) fn of(page: &PageModel) -> Self {
+        let narration = matches!(page.sidebar, Sidebar::Narration).then_some(&*page.narration);
+        let tone = narration.map(|narration| narration.frame().0.tone);
+        let step = narration.and_then(Narration::step);
+        let attacks = page.attacks.as_deref();
+        let guide = attacks.and_then(|attacks| attacks.guide.as_ref());
+        let is_brief = attacks.is_some_and(|attacks| attacks.extent != Extent::List);
+        let is_ending = matches!(page.sidebar, Sidebar::Ending(_));
+        let is_unfinished = |state| matches!(state, RowState::Current | RowState::Failed);
+
+        let parts = [
+            ("in-sandbox", page.sandbox_line().is_some()),
+            ("has-alarm", tone == Some(Tone::Alarm)),
+            ("has-success", tone == Some(Tone::Done)),
+            ("has-question", step.is_some_and(|step| step.question.is_some())),
+            ("has-steps", step.is_some_and(|step| step.footer.steps.is_some())),
+            ("has-counters", narration.is_some_and(has_counters)),
+            ("has-offer", narration.is_some_and(has_offer)),
+            ("has-proof", narration.is_some_and(has_proof)),
+            ("has-reason", matches!(narration, Some(Narration::Bank(bank)) if bank.why.is_open)),
+            ("has-open-request", page.tracker.rows.iter().any(|row| is_unfinished(row.state))),
+            ("has-attacks", attacks.is_some() || is_ending),
+            ("has-brief-attacks", is_brief),
+            ("has-results", has_results(page)),
+        ];
+
+        // A lesson keeps its footer below the Tamper panel and below a message.
+        let has_selection = matches!(
+            page.sidebar,
+            Sidebar::Inspector { .. } | Sidebar::Message(_) | Sidebar::Tamper(_)
+        );
+        let has_dots = page.narration.step().is_some_and(|step| step.footer.steps.is_some());
+        let shows_server = matches!(&page.sidebar, Sidebar::Inspector { inspector, .. } if inspector.disk.is_some());
+        let page_classes = [
+            ("with-panel", matches!(page.sidebar, Sidebar::Panel(_))),
+            ("with-selection", has_selection),
+            ("with-long-sidebar", shows_server || tone == Some(Tone::Alarm)),
+            ("with-lesson-buttons", has_dots || tone == Some(Tone::Done)),
+            ("with-ending", is_ending),
+        ];
+
+        Self {
+            mode: if is_brief && guide.is_some() { Mode::Guided } else { Mode::of(page) },
+            parts: chosen(parts),
+            tracker: narration.and_then(|narration| TrackerRoom::of(narration, page)),
+            guide: guide.map(|guide| match guide.offer {
+                Some(_) => GuideState::Offering,
+                None => GuideState::Playing,
+            }),
+            page_classes: chosen(page_classes),
+        }
+    }
+}
+
+impl Mode {
+    fn of(page: &PageModel) -> Self {
+        match (&page.sidebar, &*page.narration) {
+            (Sidebar::Narration, Narration::Bank(_)) => Self::Bank,
+            (Sidebar::Narration, Narration::Lesson(_)) => Self::Lesson,
+            (Sidebar::Narration | Sidebar::Branches(_), _) => Self::Notice,
+            (Sidebar::Compare(_), _) => Self::Compare,
+            (Sidebar::Ending(_), _) => Self::Ending,
+            (Sidebar::Inspector { .. }, _) => Self::Inspector,
+            (Sidebar::Message(_), _) => Self::Message,
+            (Sidebar::Panel(OpenPanel::Settings(_)), _) => Self::Settings,
+            (Sidebar::Panel(_) | Sidebar::Tamper(_) | Sidebar::Search(_), _) => Self::Panel,
+        }
+    }
+
+    /// Returns the value of `data-mode`.
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Notice => "notice",
+            Self::Lesson => "lesson",
+            Self::Bank => "bank",
+            Self::Compare => "compare",
+            Self::Ending => "ending",
+            Self::Guided => "guided",
+            Self::Inspector => "inspector",
+            Self::Message => "message",
+            Self::Settings => "settings",
+            Self::Panel => "panel",
+        }
+    }
+}
+
+impl TrackerRoom {
+    /// Returns `None` if the narration has no tracker.
+    fn of(narration: &Narration, page: &PageModel) -> Option<Self> {
+        let Narration::Bank(bank) = narration else {
+            // A step of the tour has a title and a footer, and may have a move to make.
+            let tour = narration.step().map(|step| &step.tour).filter(|tour| tour.has_tracker)?;
+            let has_move = tour.prompt.is_some() || tour.feedback.is_some();
+            return Some(if has_move { Self::Hidden } else { Self::OneRow });
+        };
+        let has_news = bank.news.is_some() && !bank.why.is_open;
+        let has_reason = has_news || bank.why.is_open;
+        let has_way_out = bank.way_out.as_ref().is_some_and(|way| way.command.is_some());
+        let has_footer = !bank.footer.says.is_empty() || !bank.footer.ways.is_empty();
+        let is_empty = page.tracker.request.is_none();
+
+        // After a power cut there is news, and the attack's result needs the tracker's room.
+        Some(if has_reason && is_empty || has_news && has_results(page) {
+            Self::Hidden
+        } else if has_reason || has_way_out || has_footer || page.notice.is_some() {
+            Self::OneRow
+        } else {
+            Self::Rows
+        })
+    }
+
+    /// Returns the value of `data-tracker`.
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Rows => "rows",
+            Self::OneRow => "one-row",
+            Self::Hidden => "hidden",
+        }
+    }
+}
+
+impl GuideState {
+    /// Returns the value of `data-guide`.
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Offering => "offering",
+            Self::Playing => "playing",
+        }
+    }
+}
+
+/// Whether *Your attacks* lists a row.
+fn has_results(page: &PageModel) -> bool {
+    let attacks = page.attacks.as_deref().filter(|attacks| attacks.extent != Extent::CountOnly);
+    attacks.is_some_and(|attacks| !attacks.score.rows.is_empty())
+}
+
+fn has_counters(narration: &Narration) -> bool {
+    narration.challenge().is_some_and(|challenge| !challenge.counters.is_empty())
+}
+
+fn has_offer(narration: &Narration) -> bool {
+    matches!(narration, Narration::Lesson(LessonPage::Summary(page)) if page.offer.is_some())
+}
+
+fn has_proof(narration: &Narration) -> bool {
+    match narration {
+        Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => !alarm.signed.is_empty(),
+        Narration::Receipt(receipt) => !receipt.signed.is_empty(),
+        Narration::Notice(_) | Narration::Lesson(_) | Narration::Bank(_) => false,
+    }
+}
+
+/// Returns the classes whose condition holds.
+fn chosen<const N: usize>(classes: [(&'static str, bool); N]) -> Vec<&'static str> {
+    classes.into_iter().filter_map(|(class, applies)| applies.then_some(class)).collect()
+}
