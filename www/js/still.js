@@ -21,7 +21,9 @@
     if (document.documentElement.dataset.readOnly) return;
     const picture = /** @type {Element | undefined} */ (document.getElementById("picture")?.cloneNode(true));
     // Messages in flight do not survive a reload, and names are for what can be pressed.
-    for (const layer of [1, 3, 4, 5]) picture?.children[layer].replaceChildren();
+    for (const name of ["motion", "terms", "numbers", "labels"]) {
+      picture?.querySelector(`[data-layer="${name}"]`)?.replaceChildren();
+    }
     const still = picture?.outerHTML.replace(/ (id|role|tabindex|(aria|data)-[a-z]+)="[^"]*"/g, "");
     try {
       localStorage.setItem(KEY, still ?? "");

@@ -44,6 +44,17 @@ pub(crate) struct Painter {
     pane: Pane,
 }
 
+/// The markup of the empty [`Layers`], from back to front. `www/js/still.js` uses their names too.
+const LAYERS: &str = concat!(
+    r#"<g data-layer="back"/>"#,
+    r#"<g data-layer="motion"/>"#,
+    r#"<path data-layer="ring" class="focus-ring"/>"#,
+    r#"<text data-layer="terms" class="m-blk-n" aria-hidden="true"/>"#,
+    r#"<text data-layer="numbers" class="m-blk-n above" aria-hidden="true"/>"#,
+    r#"<g data-layer="labels"/>"#,
+    r#"<g data-layer="servers" role="group" aria-label="Servers"/>"#,
+);
+
 /// The SVG's layers.
 struct Layers {
     svg: Element,
@@ -180,19 +191,16 @@ impl Painter {
 impl Layers {
     fn new(document: &Document, name: &str) -> Option<Self> {
         let svg = document.get_element_by_id(name)?;
-        svg.set_inner_html(
-            "<g/><g/><path class=\"focus-ring\"/><text class=\"m-blk-n\" aria-hidden=\"true\"/>\
-             <text class=\"m-blk-n above\" aria-hidden=\"true\"/><g/><g role=\"group\" aria-label=\"Servers\"/>",
-        );
-        let layer = |position: u32| svg.children().item(position);
+        svg.set_inner_html(LAYERS);
+        let layer = |name: &str| svg.query_selector(&format!("[data-layer={name}]")).ok()?;
         Some(Self {
-            back: layer(0)?,
-            motion: layer(1)?,
-            ring: layer(2)?,
-            terms: layer(3)?,
-            numbers: layer(4)?,
-            labels: layer(5)?,
-            servers: layer(6)?,
+            back: layer("back")?,
+            motion: layer("motion")?,
+            ring: layer("ring")?,
+            terms: layer("terms")?,
+            numbers: layer("numbers")?,
+            labels: layer("labels")?,
+            servers: layer("servers")?,
             svg,
         })
     }
