@@ -1,5 +1,6 @@
 // Names the window's layout in attributes of the root element, before anything is drawn. The boot
 // frame, the stylesheets and Rust read these attributes, and do not ask for the window's size.
+// The top of layout.css sums them up.
 (() => {
   /** @param {string} query */
   const is = (query) => matchMedia(query).matches;
@@ -10,7 +11,7 @@
     return is("(min-width: 100rem)") ? "wide" : "medium";
   }
 
-  /** A laptop is tall or low alike at every height under 50rem. Only a phone tells all four apart. */
+  /** Only a phone tells all four apart. For a laptop, `room` is enough. */
   function height() {
     if (is("(height < 40rem)")) return "tiny";
     if (is("(max-height: 45rem)")) return "short";

@@ -166,7 +166,7 @@ impl Component for LabPage {
         let link = context.link();
         html! {
             <>
-                <main class="app lab">
+                <main class="app tool lab">
                     <section class="lab-editor" aria-label="Logs">
                         { self.presets(link) }
                         if let Some(form) = &self.pasted {

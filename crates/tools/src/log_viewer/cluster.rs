@@ -124,7 +124,7 @@ fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
     if has_cards {
         sizes.radius = (row / 2.9).min(40.0);
         sizes.name = (sizes.radius * 0.5).max(12.0);
-        sizes.term = (sizes.radius * 0.32).max(10.5);
+        sizes.term = (sizes.radius * 0.32).max(12.0);
         diagram.servers.iter_mut().for_each(|mark| mark.caption = None);
     }
     for mark in &mut diagram.servers {

@@ -322,7 +322,7 @@ impl Component for LogViewer {
             |reading: &&Reading| reading.reason != Reason::Reworded || reading.done.is_some();
         let report = sidebar.map(|_| "report");
         html! {
-            <main class={classes!("app", "log-viewer", self.log.as_ref().map(|_| "with-log"))} {ondrop}>
+            <main class={classes!("app", "tool", "log-viewer", self.log.as_ref().map(|_| "with-log"))} {ondrop}>
                 <aside class={classes!("sidebar", report)} aria-label="Sidebar" data-mode={report}>
                     if let Some(notice) = &self.notice {
                         <p class="notice" role="alert">{ notice }</p>

@@ -146,7 +146,10 @@ pub fn App() -> Html {
             { top_bar::view(page, menu_is_open, &send) }
         }
     };
-    let has_workspace = view_state.workspace && page.compare.is_none() && page.race.is_none();
+    let is_comparing = page.compare.is_some() || page.race.is_some();
+    let has_workspace = view_state.workspace && !is_comparing;
+    // One cluster has the picture to itself.
+    let is_plain = !has_workspace && !is_comparing && !page.timeline.is_pair;
     let has_steps = page.has_compare_steps();
     let offered = page.actions.as_ref();
     let tour = page.narration.step().map(|step| &step.tour);
@@ -155,8 +158,9 @@ pub fn App() -> Html {
     // search the whole page in every frame.
     let class = classes!(
         "app",
+        is_plain.then_some("is-plain"),
         has_workspace.then_some("work"),
-        (page.compare.is_some() || page.race.is_some()).then_some("comparing"),
+        is_comparing.then_some("comparing"),
         (matches!(page.sidebar, Sidebar::Compare(_)) && page.display == Display::Page)
             .then_some("with-sides"),
         page.compare.as_ref().filter(|view| !view.is_in_lesson).map(|_| "with-compare-bar"),

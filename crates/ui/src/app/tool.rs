@@ -136,7 +136,7 @@ impl Component for ToolHost {
         };
         let has_failed = matches!(self.state, State::Failed(_));
         html! {
-            <main class="app tool-wait">
+            <main class="app tool tool-wait">
                 <aside class="sidebar" aria-label="Sidebar">
                     <p class="overline"><b>{ name }</b>{ close_button(press(send, ToolRequest::Close.into())) }</p>
                     <div role="status">

@@ -233,7 +233,7 @@ impl Component for ChangePage {
             Message::Edit(after)
         });
         html! {
-            <main class="app change" onkeydown={on_key}>
+            <main class="app tool change" onkeydown={on_key}>
                 <div class="change-panes">
                     <section class="script" aria-label="Script">
                         <header>

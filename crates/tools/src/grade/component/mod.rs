@@ -323,7 +323,7 @@ impl Component for GradePage {
         let link = context.link();
         let is_empty = self.student.is_none() && self.class.sources.is_empty();
         html! {
-            <main class={classes!("app", "grade", is_empty.then_some("is-empty"))}>
+            <main class={classes!("app", "tool", "grade", is_empty.then_some("is-empty"))}>
                 <div class="grade-parts">
                     { sidebar::view(self, context) }
                     <section class="grade-results" aria-label="Grades" tabindex="0">
