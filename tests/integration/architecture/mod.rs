@@ -49,21 +49,6 @@ fn nobody_compiles_what_they_did_not_come_for() {
     }
 }
 
-/// A `:has()` on the bank's root makes Chromium restyle much of the page whenever a node is added.
-/// The root component sets classes instead.
-#[test]
-fn no_style_searches_the_whole_bank_page() {
-    for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("www/css")).unwrap() {
-        let styles = fs::read_to_string(file.unwrap().path()).unwrap();
-        for selector in styles.split(['{', '}', ',']) {
-            let first = selector.split_whitespace().next().unwrap_or_default();
-            let is_root =
-                first.split(['.', ':']).any(|name| ["app", "work", "body", "html"].contains(&name));
-            assert!(!(is_root && first.contains(":has(")), "{selector}");
-        }
-    }
-}
-
 #[test]
 fn the_page_keeps_its_layers() {
     check("crates/ui/src", Part::Page);

@@ -64,6 +64,53 @@ pub(crate) async fn the_first_screen_is_in_view_at_each_size_and_during_a_reload
     page.leader().await;
 }
 
+/// Script that defines `frame`, which describes the layout and the parts that must not jump, and
+/// records its result for the boot frame.
+const RECORD_FRAME: &str = "
+    window.frame = (page) => {
+      const { layout, room, width, height } = document.documentElement.dataset;
+      const box = (part) => document.querySelector(`${page} ${part}`).getBoundingClientRect();
+      const edges = [box('.top').bottom, box('.sidebar').left, box('.time').top].map(Math.round);
+      return { names: [layout, room, width, height].join(' '), edges };
+    };
+    document.addEventListener('readystatechange', () => window.first ??= frame('#boot'));";
+
+pub(crate) async fn the_layout_is_named_before_the_first_frame(page: &Page) {
+    page.add_init_script(RECORD_FRAME).await;
+    for (width, height, names) in [
+        (1920, 1080, "laptop ample wide tall"),
+        (1280, 720, "laptop low medium short"),
+        (820, 1180, "tablet ample medium tall"),
+        (768, 800, "phone tight narrow low"),
+        (375, 553, "phone tight narrow tiny"),
+        (844, 390, "landscape tight medium tiny"),
+        (640, 360, "landscape tight narrow tiny"),
+    ] {
+        page.set_viewport(width, height).await;
+        page.reload().await;
+        page.region("Cluster").appears().await;
+        let frames = page.run("return [first, frame('#app')]", vec![]).await;
+        assert_eq!(frames[0]["names"], names, "{width} by {height}");
+        assert_eq!(frames[0], frames[1], "{width} by {height}");
+    }
+}
+
+pub(crate) async fn a_lessons_headline_keeps_its_size(page: &Page) {
+    let size = "return getComputedStyle(document.querySelector('aside h1')).fontSize";
+    // The third step asks a question, and the tour has the tracker.
+    for (step, words) in [("terms", "term 1"), ("terms&step=3", "Who steps"), ("tour", "Skip")] {
+        page.go(&format!("{}#lesson={step}", page.address())).await;
+        page.sidebar().shows(words).await;
+        for (width, height, pixels) in
+            [(1440, 900, "23px"), (390, 844, "16px"), (1280, 720, "21px")]
+        {
+            page.set_viewport(width, height).await;
+            page.settle().await;
+            assert_eq!(page.run(size, vec![]).await, pixels, "{step}, {width} by {height}");
+        }
+    }
+}
+
 /// Script that returns `[]` if the page does not scroll, and otherwise its size and the elements
 /// that overflow.
 const OVERFLOW: &str = "

@@ -103,6 +103,8 @@ pub(crate) const TESTS: &[Test] = tests![
     layout::the_page_opens [Mission],
     layout::the_first_screen_is_in_view_at_each_size_and_during_a_reload,
     layout::the_page_fits_its_window,
+    layout::the_layout_is_named_before_the_first_frame,
+    layout::a_lessons_headline_keeps_its_size,
     layout::labels_do_not_overlap_in_a_large_cluster,
     layout::a_tablet_reaches_the_workspace,
     layout::the_theme_survives_a_reload,

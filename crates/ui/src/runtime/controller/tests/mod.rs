@@ -11,6 +11,7 @@ mod interruption;
 mod lessons;
 mod playback;
 mod settings;
+mod sidebar_style;
 mod sight;
 mod slides;
 mod tab;
