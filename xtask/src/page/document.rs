@@ -1,6 +1,7 @@
 //! Assembles the published `index.html`: inlines styles and scripts, and links the WebAssembly
 //! module.
 
+use super::minify::minify;
 use super::policy::{integrity, with_policy};
 use crate::error::{Result, TaskError};
 use crate::files::digest;
@@ -84,7 +85,7 @@ pub(super) fn assemble(
                 if styles.is_empty() {
                     html.push_str(STYLES);
                 }
-                styles += &without_comments(&read(href()?)?);
+                styles += &minify(&read(href()?)?);
             }
             (Some("inline"), Some("js")) => {
                 html += &format!("<script>{}</script>", without_comments(&read(href()?)?))
@@ -101,7 +102,7 @@ pub(super) fn assemble(
     Ok(Page { html: with_policy(&html.replace("\r\n", "\n")), copies })
 }
 
-/// Drops the lines of a script or a stylesheet that hold only a comment, 5 KB of each first visit.
+/// Drops the lines of a script that hold only a comment, which every first visit would load.
 /// No string in `www` spans lines, so such a line cannot be part of one.
 pub(super) fn without_comments(source: &str) -> String {
     let is_comment = |line: &str| {
@@ -135,7 +136,7 @@ mod tests {
             </head><body><link data-trunk rel="inline" type="svg" href="c"></body>"#;
         let page = assembled(source).expect("it is well formed");
         assert_eq!(page.copies, ["www/icons/icon.svg"]);
-        assert!(page.html.contains("<style>.a { }.b { }</style>"), "{}", page.html);
+        assert!(page.html.contains("<style>.a{}.b{}</style>"), "{}", page.html);
         assert!(page.html.contains("import(\"./page-4bf5122f344554c5.js\")"), "{}", page.html);
         assert!(page.html.contains("<body>.c { }</body>"), "{}", page.html);
         assert!(!page.html.contains("data-"), "{}", page.html);

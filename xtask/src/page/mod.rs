@@ -8,6 +8,7 @@ mod document;
 pub(crate) mod lessons;
 pub(crate) mod link_preview;
 mod manual;
+mod minify;
 pub(crate) mod module;
 mod policy;
 pub(crate) mod side_tools;
