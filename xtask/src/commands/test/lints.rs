@@ -28,6 +28,10 @@ pub(super) fn scripts(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.command(NPM).args(["run", "--silent", "check"]))
 }
 
+pub(super) fn styles(Context { build_env, .. }: &mut Context) -> Result<()> {
+    run(build_env.command(NPM).args(["run", "--silent", "check-styles"]))
+}
+
 pub(super) fn shell(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.command("shellcheck").arg("src/bin/raftbank/commands/completions/files.bash"))
 }

@@ -35,6 +35,10 @@ pub(super) fn tests(context: &mut Context) -> Result<()> {
     run_counting(&mut native_tests(context), &mut context.test_counts)
 }
 
+pub(super) fn merging(context: &mut Context) -> Result<()> {
+    run(context.build_env.command("node").args(["--test", "tests/scripts/work_versions.test.mjs"]))
+}
+
 /// Runs the ignored tests, which are slow or need other programs.
 pub(super) fn slow_tests(context: &mut Context) -> Result<()> {
     run_counting(native_tests(context).arg("--ignored"), &mut context.test_counts)

@@ -61,6 +61,7 @@ impl Step {
 pub(crate) const STEPS: &[Step] = &[
     Step::new(Lints, "fmt", "the formatting is rustfmt's", lints::fmt).with(&[Components]),
     Step::new(Lints, "scripts", "the page's JavaScript passes ESLint and TypeScript", lints::scripts).with(&[Npm]),
+    Step::new(Lints, "styles", "the stylesheets pass Prettier and Stylelint", lints::styles).with(&[Npm]),
     Step::new(Lints, "shell", "our part of Bash's completions passes ShellCheck", lints::shell).with(&[Need::ShellCheck]),
     Step::new(Lints, "clippy", "no warning natively", lints::clippy).with(&[Components]),
     Step::new(Lints, "clippy-glue", "no warning in the generator of the JavaScript glue", lints::clippy_glue)
@@ -84,6 +85,7 @@ pub(crate) const STEPS: &[Step] = &[
     Step::new(All, "slow", "the native tests that are slow, or need other programs", native::slow_tests).with(&[Languages, Need::Curl]),
     Step::new(All, "enumerations", "the native tests that enumerate their cases try every one", native::enumerations),
     Step::new(All, "tester-nodes", "`raftbank test` runs nodes in JavaScript, Python and Go", native::tester_with_nodes).with(&[Node, Languages]),
+    Step::new(All, "merging", "the page's script that merges written work loses no line", native::merging).with(&[Node]),
     Step::new(All, "deep", "a short deep search, from fixed seeds", native::deep),
     Step::new(All, "doctests", "the examples in the documentation", native::doctests),
     #[cfg(unix)]
