@@ -80,7 +80,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
             } else if is_changing {
                 <p class="what">{ "Change a rule, and the page searches for a run that goes wrong." }</p>
             } else if is_inviting {
-                <p class="what invitation">
+                <p class="what">
                     <span class="in-full">{ introduction(page.members) }</span>
                     <span class="in-short">{ "A Raft blockchain bank." }</span>
                     { " " }<b>{ "Try to break it." }</b>

@@ -52,7 +52,12 @@ pub(crate) async fn the_first_screen_is_in_view_at_each_size_and_during_a_reload
     }
     page.assert_no_violations().await;
 
-    // During a reload, the placeholder shows the diagram's last state.
+    // During a reload, the placeholder shows the diagram's last state, without its messages.
+    let has_heartbeats = "return document.querySelector('#picture .m-beat') !== null";
+    page.wait_until("heartbeats are drawn", async || {
+        page.run(has_heartbeats, vec![]).await == true
+    })
+    .await;
     page.add_init_script(RECORD_PLACEHOLDER).await;
     page.reload().await;
     let placeholder = page.run("return window.still", vec![]).await;
@@ -61,6 +66,8 @@ pub(crate) async fn the_first_screen_is_in_view_at_each_size_and_during_a_reload
         placeholder.contains("leader") && placeholder.contains("Opening the bank"),
         "{placeholder}"
     );
+    let picture = page.run("return localStorage['raftbank-still']", vec![]).await.to_string();
+    assert!(picture.contains("hex") && !picture.contains("m-beat"), "{picture}");
     page.leader().await;
 }
 
