@@ -15,10 +15,7 @@ pub(crate) fn status_button(
     is_list_open: bool,
     send: &Callback<Command>,
 ) -> Html {
-    let tone = classes!(
-        (*status == SaveStatus::Saved).then_some("saved"),
-        status.is_warning().then_some("unsaved")
-    );
+    let tone = (*status == SaveStatus::Saved).then_some("saved");
     let toggle = Command::Show((!is_list_open).then_some(Panel::Banks));
     html! {
         <div class={classes!("save-status", tone)} role="status" aria-label="Saving">

@@ -141,7 +141,7 @@ fn words(text: &str) -> Html {
 }
 
 pub(crate) fn footer(footer: &Footer, send: &Callback<Command>) -> Html {
-    if footer.says.is_empty() && footer.ways.is_empty() {
+    if footer.is_empty() {
         return Html::default();
     }
     html! {

@@ -214,6 +214,11 @@ impl Footer {
     pub(super) fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
         Self { says: text.into(), ways: buttons, ..Self::default() }
     }
+
+    /// Whether it has neither a remark nor a button, and so is not shown.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.says.is_empty() && self.ways.is_empty()
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]

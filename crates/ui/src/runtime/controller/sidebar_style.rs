@@ -80,11 +80,11 @@ impl SidebarStyle {
             ("has-results", has_results(page)),
         ];
 
-        // A lesson keeps its footer below the Tamper panel and below a message.
         let has_selection = matches!(
             page.sidebar,
             Sidebar::Inspector { .. } | Sidebar::Message(_) | Sidebar::Tamper(_)
         );
+        // A lesson keeps its footer below the Tamper panel and below a message.
         let has_dots = page.narration.step().is_some_and(|step| step.footer.steps.is_some());
         let shows_server = matches!(&page.sidebar, Sidebar::Inspector { inspector, .. } if inspector.disk.is_some());
         let page_classes = [
@@ -152,7 +152,7 @@ impl TrackerRoom {
         let has_news = bank.news.is_some() && !bank.why.is_open;
         let has_reason = has_news || bank.why.is_open;
         let has_way_out = bank.way_out.as_ref().is_some_and(|way| way.command.is_some());
-        let has_footer = !bank.footer.says.is_empty() || !bank.footer.ways.is_empty();
+        let has_footer = !bank.footer.is_empty();
         let is_empty = page.tracker.request.is_none();
 
         // After a power cut there is news, and the attack's result needs the tracker's room.

@@ -81,7 +81,7 @@ fn narration(page: &PageModel, lines: &mut Vec<String>) {
         };
     lines.extend(explanation.clone());
     lines.extend(offers.iter().map(|suggestion| format!("offer: {}", offer(suggestion))));
-    if !footer.says.is_empty() || !footer.ways.is_empty() {
+    if !footer.is_empty() {
         let buttons: Vec<_> = footer.ways.iter().map(|button| &button.name).collect();
         lines.push(format!("footer: {} {buttons:?}", footer.says));
     }
