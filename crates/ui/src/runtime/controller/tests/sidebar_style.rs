@@ -1,11 +1,14 @@
 //! Tests of what the stylesheets are told about the sidebar.
 
 use super::browser::{act, open};
+use crate::features::narrator::Narration;
+use crate::features::sidebar::{Title, Tone};
 use crate::model::command::Command;
 use crate::model::selection::{Panel, Selection};
 use crate::runtime::controller::sidebar_style::Mode;
 use crate::runtime::controller::{Controller, SidebarStyle, TrackerRoom};
 use raftbank_bank::base::ServerId;
+use std::rc::Rc;
 
 const HEADLINE_TABLE: &str = include_str!("../../../../../../www/css/headline.css");
 
@@ -59,4 +62,14 @@ fn a_reason_takes_room_from_the_tracker() {
     assert_eq!(style(&controller).tracker, Some(TrackerRoom::OneRow));
     controller.send(Command::Explain(false));
     assert_eq!(style(&controller).tracker, Some(TrackerRoom::Rows));
+}
+
+/// An embedded run has a title, but no footer.
+#[test]
+fn a_title_takes_room_from_the_tracker() {
+    let mut page = open().page();
+    assert_eq!(SidebarStyle::of(&page).tracker, Some(TrackerRoom::Rows));
+    let Narration::Bank(bank) = Rc::make_mut(&mut page.narration) else { panic!("not the bank") };
+    bank.title = Title::new(Tone::Name, "A shared run");
+    assert_eq!(SidebarStyle::of(&page).tracker, Some(TrackerRoom::OneRow));
 }
