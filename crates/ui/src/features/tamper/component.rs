@@ -70,9 +70,9 @@ fn defence((defence, number): (&Defence, u8)) -> Html {
     let verdict = match defence.verdict {
         Verdict::Untested => html! { <em></em> },
         Verdict::Catches => {
-            html! { <em class="caught">{ Glyph::Alert.view() }{ "catches it" }</em> }
+            html! { <em class="caught">{ Glyph::Committed.view() }{ "catches it" }</em> }
         }
-        Verdict::Passed => html! { <em>{ "bypassed" }</em> },
+        Verdict::Passed => html! { <em class="bypassed">{ "bypassed" }</em> },
         Verdict::Absent => html! { <em>{ "absent" }</em> },
     };
     html! {
