@@ -49,11 +49,15 @@ pub(crate) fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>
         let meta = event.meta_key();
         let press = Press { key: &key, ctrl, alt, meta, held: event.repeat() };
         let on_projector = Display::of(&browser::address()) == Display::Lecture;
-        let found = shortcuts::find(press, focus_of(&event), on_projector);
-        let Some((shortcut, server)) = found else { return };
         if !shortcuts_enabled() {
             return;
         }
+        if let Some(answer) = runtime.with(|driver| driver.controller.answer_for(press)).flatten() {
+            event.prevent_default();
+            return runtime.send(answer);
+        }
+        let found = shortcuts::find(press, focus_of(&event), on_projector);
+        let Some((shortcut, server)) = found else { return };
         event.prevent_default();
         match shortcut {
             Shortcut::Find => find.emit(()),

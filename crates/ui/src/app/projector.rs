@@ -16,6 +16,12 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     let is_right = |answer: &AnswerOption| answer.state == AnswerState::Right;
     // A question is open until its right answer is revealed.
     let is_open = quiz.is_some_and(|(_, answers)| !answers.iter().any(is_right));
+    let choices = quiz.into_iter().flat_map(|(_, answers)| answers);
+    let last_letter = choices
+        .filter(|answer| answer.state == AnswerState::Open)
+        .zip('A'..)
+        .last()
+        .map(|(_, letter)| letter);
     html! {
         <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
             <aside aria-label="Sidebar" aria-live="polite" data-mode="slide">
@@ -33,6 +39,9 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
             <footer>
                 <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">
+                    if let Some(last) = last_letter {
+                        <span><kbd>{ format!("A–{last}") }</kbd>{ "choose" }</span>
+                    }
                     <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
                     <span><kbd>{ "←" }</kbd>{ "back" }</span>
                     <span><kbd>{ "Esc" }</kbd>{ "leave" }</span>
@@ -43,12 +52,13 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     }
 }
 
-/// Renders an answer, with a letter for a show of hands.
+/// Renders an answer, with the letter for a show of hands that also chooses it.
 fn option((answer, letter): (&AnswerOption, char), is_open: bool) -> Html {
     let is_right = answer.state == AnswerState::Right;
     html! {
-        <li class={classes!(is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
+        <li class={classes!(answer.is_chosen.then_some("chosen"), is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
             <b>{ letter }</b>
+            if answer.is_chosen { <span class="sr">{ "chosen" }</span> }
             <span>{ &answer.words }</span>
             if is_right {
                 <i role="img" aria-label="right">{ Icon::Tick.view() }</i>

@@ -40,6 +40,13 @@ pub enum Shortcut {
 }
 
 impl Shortcut {
+    /// Whether it is one that presents. The others would take a question off the projector, and a remote
+    /// has keys such as `b` and `.` for blanking the screen.
+    pub(crate) fn keeps_slide(self) -> bool {
+        use Shortcut::{Back, Beat, BeatBack, Faster, PlayOrPause, Slower};
+        matches!(self, PlayOrPause | Slower | Faster | Beat | BeatBack | Back)
+    }
+
     /// Whether the shortcut repeats while its key is held. Toggles and actions on the bank do not.
     fn may_repeat(self) -> bool {
         matches!(self, Self::Step | Self::StepBack | Self::PreviousMark | Self::NextMark)
@@ -151,6 +158,16 @@ pub struct Press<'a> {
     pub meta: bool,
     /// Whether this is an auto-repeat.
     pub held: bool,
+}
+
+impl Press<'_> {
+    /// Returns the position of the option that has this key's letter, from 0 for A.
+    pub(crate) fn option(self) -> Option<usize> {
+        let [letter] = self.key.as_bytes() else { return None };
+        let is_plain = !(self.ctrl || self.alt || self.meta || self.held);
+        (is_plain && letter.is_ascii_alphabetic())
+            .then(|| usize::from(letter.to_ascii_lowercase() - b'a'))
+    }
 }
 
 /// Returns the shortcut for a key press, with the server if the key is a server's number.

@@ -7,7 +7,7 @@ use crate::model::command::{Command, LessonCommand, SearchCommand, ServerMenuCom
 use crate::model::queries::{actions, leader_id};
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{self, ServerAction};
-use crate::model::shortcuts::Shortcut;
+use crate::model::shortcuts::{Press, Shortcut};
 use crate::platform::address::Display;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Action;
@@ -22,6 +22,7 @@ impl Controller {
     ) -> Option<Command> {
         let world = self.simulation().world();
         Some(match shortcut {
+            _ if self.projected_options().is_some() && !shortcut.keeps_slide() => return None,
             Shortcut::PlayOrPause => Command::Play(!self.is_playing()),
             Shortcut::Step => Command::Step,
             Shortcut::StepBack => Command::Travel(Travel::StepBack),
@@ -55,13 +56,24 @@ impl Controller {
             Shortcut::Back => self.back_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
             Shortcut::Beat => Command::Beat,
-            Shortcut::BeatBack if self.followed_lesson().is_some() => {
-                Command::Story(LessonCommand::Back)
-            }
+            Shortcut::BeatBack if self.lesson().is_some() => Command::Story(LessonCommand::Back),
             Shortcut::BeatBack => Command::Travel(Travel::PreviousMark),
             // The app opens the palette itself.
             Shortcut::Find => return None,
         })
+    }
+
+    /// Returns the command for the letter of an option on the projector, until the question is answered.
+    pub(crate) fn answer_for(&self, press: Press) -> Option<Command> {
+        let option = press.option()?;
+        let is_offered = option < self.projected_options()? && self.is_asking();
+        is_offered.then_some(Command::Story(LessonCommand::Answer(option)))
+    }
+
+    /// Counts the options of the question that the projector shows, if it shows one.
+    fn projected_options(&self) -> Option<usize> {
+        let question = self.followed_lesson()?.step()?.question.as_ref()?;
+        (self.screen.display == Display::Lecture).then_some(question.answers.len())
     }
 
     /// Returns the question behind the sidebar's "Why?" button.
