@@ -32,6 +32,7 @@ use crate::features::timeline::component::timeline_bar_with_note;
 use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
 use crate::model::command::Command;
+use crate::model::pointer::Target;
 use crate::model::selection::Panel;
 use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};
@@ -153,6 +154,8 @@ pub fn App() -> Html {
     let has_steps = page.has_compare_steps();
     let offered = page.actions.as_ref();
     let tour = page.narration.step().map(|step| &step.tour);
+    // The guide keeps the tracker's room in every step.
+    let has_tracker = page.narration.has_tracker() || matches!(page.sidebar, Sidebar::Guide(_));
     let sidebar_style = SidebarStyle::of(page);
     // These classes tell the stylesheets what is shown. With `:has()` instead, the browser would
     // search the whole page in every frame.
@@ -172,7 +175,8 @@ pub fn App() -> Html {
         page.timeline.is_pair.then_some("two"),
         page.timeline.is_past.then_some("in-past"),
         offered.map(|_| "with-actions"),
-        (page.narration.has_tracker() && page.compare.is_none()).then_some("with-tracker"),
+        (has_tracker && page.compare.is_none()).then_some("with-tracker"),
+        page.pointed.is_some_and(Target::is_only_on_card).then_some("with-pointed-card"),
         page.state.tampering.is_some().then_some("with-tamper"),
         tour.is_some_and(|tour| tour.hides_terms).then_some("no-terms"),
         tour.is_some_and(|tour| tour.hides_hashes).then_some("no-hashes")

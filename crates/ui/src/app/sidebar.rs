@@ -2,6 +2,7 @@
 
 use super::{about, help, menu};
 use crate::features::attacks::component as attacks;
+use crate::features::attacks::guide::component as guide;
 use crate::features::balances;
 use crate::features::banks::component as banks;
 use crate::features::branches::component as branches;
@@ -10,6 +11,7 @@ use crate::features::hand_in::component as hand_in;
 use crate::features::inspector::{InspectorView, in_lesson};
 use crate::features::lesson::component::feedback;
 use crate::features::lesson::page::Means;
+use crate::features::narrator::Narration;
 use crate::features::narrator::component::NarrationView;
 use crate::features::search;
 use crate::features::settings::component as settings;
@@ -22,7 +24,7 @@ use crate::model::command::Command;
 use crate::platform::address::Display;
 use crate::platform::{address, browser};
 use crate::runtime::controller::{
-    GuideState, OpenPanel, PageModel, Sidebar, SidebarStyle, TrackerRoom,
+    NextState, OpenPanel, PageModel, Sidebar, SidebarStyle, TrackerRoom,
 };
 use yew::prelude::*;
 
@@ -35,16 +37,18 @@ pub(crate) fn view(
     choose: &Callback<Option<Command>>,
 ) -> Html {
     let is_panel = matches!(page.sidebar, Sidebar::Panel(_));
+    // The guide has a sandbox's title below its explanation.
+    let is_guide = matches!(page.sidebar, Sidebar::Guide(_));
     let attacks = match &page.sidebar {
         Sidebar::Ending(ending) => Some(attacks::ending(ending, send)),
-        _ => page.attacks.as_ref().map(|panel| attacks::region(panel, send)),
+        _ => page.attacks.as_ref().map(|panel| attacks::region(panel, is_guide, send)),
     };
     // The list of banks shows the notice itself, because its end can be far out of view.
     let has_notice = matches!(page.sidebar, Sidebar::Panel(OpenPanel::Banks(_)));
     html! {
         <aside class={classes!("sidebar", is_panel.then_some("inspect"), style.parts.clone())} aria-label="Sidebar"
-            data-mode={style.mode.word()} data-tracker={style.tracker.map(TrackerRoom::word)} data-guide={style.guide.map(GuideState::word)}>
-            if let Some(title) = page.sandbox_line() { { attacks::sandbox(title, send) } }
+            data-mode={style.mode.word()} data-tracker={style.tracker.map(TrackerRoom::word)} data-next={style.next.map(NextState::word)}>
+            if let Some(title) = page.sandbox_line().filter(|_| !is_guide) { { attacks::sandbox(title, send) } }
             { content(page, send, choose) }
             { attacks.unwrap_or_default() }
             if let Some(notice) = page.notice.as_ref().filter(|_| !has_notice) {
@@ -112,6 +116,24 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         }
         Sidebar::Compare(view) => html! { <CompareSidebar view={view.clone()} {send} /> },
         Sidebar::Search(view) => search::component::panel(view, page.time, send),
+        Sidebar::Guide(explained) => {
+            let below = html! {
+                <>
+                    if let Some(title) = page.sandbox_line() { { attacks::sandbox(title, send) } }
+                    if explained.has_tracker {
+                        <TrackerView tracker={page.tracker.clone()} pointed={page.pointed} {send} />
+                    }
+                </>
+            };
+            html! {
+                <>
+                    { guide::view(explained, below, send) }
+                    // The bank's footer has Undo, and the banners that are not urgent. A sandbox's are
+                    // about the attack itself.
+                    if let (Narration::Bank(bank), None) = (&**narration, &page.sandbox) { { footer(&bank.footer, send) } }
+                </>
+            }
+        }
         // It is rendered in the place of *Your attacks*.
         Sidebar::Ending(_) => Html::default(),
         Sidebar::Narration => html! {
@@ -130,7 +152,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
 fn tracker(page: &PageModel, send: &Callback<Command>) -> Html {
     html! {
         <>
-            <TrackerView tracker={page.tracker.clone()} {send} />
+            <TrackerView tracker={page.tracker.clone()} pointed={page.pointed} {send} />
             if page.offers_play() { { play_offer(send) } }
         </>
     }

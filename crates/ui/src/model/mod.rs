@@ -5,6 +5,7 @@ pub(crate) mod double_press;
 pub mod drafts;
 pub(crate) mod hand_in;
 pub(crate) mod holds;
+pub(crate) mod pointer;
 pub mod queries;
 pub(crate) mod render_schedule;
 pub(crate) mod rerun;

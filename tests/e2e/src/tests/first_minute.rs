@@ -39,20 +39,27 @@ pub(crate) async fn next_alone_leads_to_the_ending(page: &Page) {
     page.leader().await;
     page.find("combobox", "Speed").choose("1/5 speed").await;
     for (offer, sight) in [
-        ("Pay Bob 10", "Reply delivered to Alice"),
+        ("Pay Bob 10", "Bob is paid, because"),
         ("Crash the leader", "Bob was paid once"),
-        ("then partition the network", "The chain forked"),
-        ("Heal the network", "The leader replaced block"),
-        ("Cut the power", "3 payments were recovered"),
+        ("then partition the network", "The chain has forked"),
+        ("Heal the network", "The fork is gone"),
+        ("Cut the power", "has recovered three payments"),
         ("Forge a block", "refuses to start"),
-        ("Let a server lie", "A lie is proved"),
-        ("Switch off a rule", "5 survived, money lost"),
-        ("Repeat that with the rule on", "asked again and paid once"),
+        ("Let a server lie", "its signatures contradict each other"),
+        ("Switch off a rule", "charged twice"),
+        ("Repeat that with the rule on", "charged once"),
         ("See all results", "Only the sixth lost money"),
     ] {
         attacks_show(page, offer).await;
         page.run(PRESS_FOCUSED, vec![json!(offer == "Pay Bob 10")]).await;
         page.wait_patiently(sight, async || page.sidebar().text().await.contains(sight)).await;
+        if offer != "See all results" {
+            let points = async || page.run(POINTS, vec![]).await == json!(true);
+            page.wait_until(&format!("“{sight}” points at the picture"), points).await;
+        }
+        if offer == "Switch off a rule" {
+            page.assert_accessible("html", "a result of the guide").await;
+        }
     }
     assert_eq!(page.balance("Alice").await, Some(70));
     page.assert_no_violations().await;
@@ -60,6 +67,12 @@ pub(crate) async fn next_alone_leads_to_the_ending(page: &Page) {
     page.button("Compare with Bitcoin").click().await;
     page.region("Bitcoin’s rule").appears().await;
 }
+
+/// Script that says whether the sidebar has marked words, and the picture a ring.
+const POINTS: &str = "
+    const isDrawn = (element) => element.getBoundingClientRect().width > 0;
+    return ['aside mark', '.pointer, .is-pointed'].every((selector) =>
+        [...document.querySelectorAll(selector)].some(isDrawn));";
 
 /// Script that presses the element with the focus, which only the first press puts on *Next*.
 const PRESS_FOCUSED: &str = "

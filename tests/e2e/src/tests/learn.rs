@@ -195,7 +195,7 @@ pub(crate) async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
             .then(() => raftbank.run(100))
             .then((state) => [state.seed, state.live, location.hash])";
         assert_eq!(page.run(back, vec![]).await, serde_json::json!([seed, true, ""]));
-        page.sidebar().shows("is the leader").await;
+        page.sidebar().shows("They have elected").await;
     };
 
     // Learn requests the texts once by itself.

@@ -80,6 +80,7 @@ pub(crate) async fn no_text_overlaps_or_is_clipped(page: &Page) {
 
 pub(crate) async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
     page.start_with(5, &[]).await;
+    page.action("Pay Bob 10").click().await;
     page.region("Payment").appears().await;
     let plant = "document.querySelector('.wallet').style.width = '5rem';
                  document.querySelector('.tracker').style.marginTop = '-3rem'";

@@ -69,7 +69,7 @@ pub(crate) async fn a_search_is_cancelled(page: &Page) {
         sidebar.shows(" s left").await;
         assert_eq!(page.run("return workers", vec![]).await, json!(1));
         sidebar.button("Cancel").press(&char::from(key).to_string()).await;
-        sidebar.shows("All five servers are up").await;
+        sidebar.shows("Five servers keep the same accounts").await;
         assert!(!sidebar.any("progressbar").exists().await);
         assert_eq!(page.run("return workers", vec![]).await, json!(0));
     }

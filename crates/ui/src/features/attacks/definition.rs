@@ -2,8 +2,7 @@
 
 use super::attack::Attack;
 use super::plan::{Stage, Step};
-use super::result::has_payments;
-use super::watch;
+use super::result::{has_caught_up, has_payments};
 use crate::model::queries::actions::{can_afford, default_payment, minority_partition, pay};
 use crate::model::queries::running;
 use crate::model::standing::{self, Needs};
@@ -36,8 +35,6 @@ pub(super) struct Definition {
     /// Returns its first step, or `None` while it waits for the bank. A part has no strike if its
     /// sandbox plays by itself.
     pub strike: Option<fn(&Simulation) -> Option<Strike>>,
-    /// Says what to watch, before the press and whenever the plan has nothing newer to say.
-    pub preview: fn(&World) -> String,
     /// Says whether it has ended, given whether its row has its result.
     pub is_over: fn(&World, bool) -> bool,
     /// Says whether a fault counts as this part, even if the visitor has made it by hand.
@@ -83,8 +80,7 @@ impl Kind {
                 role: Role::Opening,
                 bank: Bank::Own,
                 strike: Some(|bank| Some((Stage::Watching, Step::Act(vec![pay(bank.world())?.1])))),
-                preview: watch::payment,
-                is_over: |world, _| is_answered(world),
+                is_over: |world, _| has_caught_up(world),
                 is_shown_by: |_| false,
             },
             Self::Crash => Definition {
@@ -92,8 +88,7 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
                 strike: Some(crash),
-                preview: watch::crash,
-                is_over: |_, has_result| has_result,
+                is_over: |world, has_result| has_result && has_caught_up(world),
                 is_shown_by: |fault| {
                     matches!(fault.action, ActionKind::Crash { .. }) && !fault.is_power_cut
                 },
@@ -103,7 +98,6 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
                 strike: Some(partition),
-                preview: watch::partition,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| {
                     matches!(
@@ -117,7 +111,6 @@ impl Kind {
                 role: Role::Sequel(Self::Partition),
                 bank: Bank::Shown,
                 strike: Some(|_| Some((Stage::Watching, Step::Act(vec![Action::Heal])))),
-                preview: watch::heal,
                 // Without a fork there is no result, and without a majority there is nothing to wait for.
                 is_over: |world, _| {
                     standing::leader(world, Needs::SETTLED).is_some()
@@ -131,8 +124,7 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
                 strike: Some(cut_power),
-                preview: watch::power_cut,
-                is_over: |_, has_result| has_result,
+                is_over: |world, has_result| has_result && has_caught_up(world),
                 is_shown_by: |fault| fault.is_power_cut,
             },
             Self::Forgery => Definition {
@@ -140,7 +132,6 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::Copy { needs_signatures: false },
                 strike: Some(forge),
-                preview: watch::forgery,
                 // The server has reacted at once, and the Tamper panel holds the clock.
                 is_over: |_, _| true,
                 is_shown_by: |fault| matches!(fault.action, ActionKind::Edit { .. }),
@@ -152,7 +143,6 @@ impl Kind {
                 },
                 bank: Bank::Copy { needs_signatures: true },
                 strike: Some(lie),
-                preview: watch::lie,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| matches!(fault.action, ActionKind::Lie { .. }),
             },
@@ -161,7 +151,6 @@ impl Kind {
                 role: ATTACK,
                 bank: Bank::LosingReply(Rules::ALL_ON.without(Rule::ExactlyOnce)),
                 strike: None,
-                preview: watch::rule_off,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |_| false,
             },
@@ -169,7 +158,6 @@ impl Kind {
                 offer: |_| "repeat that with the rule on".into(),
                 role: Role::Sequel(Self::RuleOff),
                 bank: Bank::LosingReply(Rules::ALL_ON),
-                preview: watch::rule_on,
                 ..Self::RuleOff.definition()
             },
         }
@@ -256,7 +244,7 @@ fn lie(bank: &Simulation) -> Option<Strike> {
     Some((Stage::Lying(targets.follower), targets.with_payment(lie)))
 }
 
-fn can_pay(world: &World, payment: &Action) -> bool {
+pub(super) fn can_pay(world: &World, payment: &Action) -> bool {
     matches!(payment, Action::Submit { client, .. } if can_afford(world, *client))
 }
 
@@ -265,8 +253,4 @@ fn block_to_forge(world: &World, server: ServerId) -> Option<Tampering> {
     let victim = world.server(server)?;
     let mut newest_first = (victim.base().0 + 1..victim.raft().last_index().0).rev();
     newest_first.find_map(|index| Tampering::begin(world, server, Index(index)))
-}
-
-fn is_answered(world: &World) -> bool {
-    world.clients().all(|client| client.unanswered() == 0)
 }

@@ -7,6 +7,7 @@
 //! *Next* leads through a [`Sequence`] of attacks. Each is defined in `definition`, and a [`Plan`]
 //! carries it out. The visitor's own bank gets only what Raft tolerates. Everything else happens in a
 //! [`Sandbox`], which is thrown away, so a plan can be dropped at any moment and cleans up nothing.
+//! The [`Guide`] explains each step, for as long as the visitor only presses *Next*.
 
 mod attack;
 #[cfg(target_arch = "wasm32")]
@@ -14,10 +15,11 @@ pub(crate) mod component;
 mod definition;
 mod ending;
 mod finding;
-mod guide;
+pub(crate) mod guide;
 mod harm;
 mod judge;
 mod lost_reply;
+mod offer;
 mod plan;
 mod reload;
 mod result;
@@ -26,14 +28,14 @@ mod score;
 mod sequence;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-mod watch;
 
 pub(crate) use definition::{Kind, SEQUENCE};
 pub(crate) use ending::Ending;
 pub(crate) use finding::{Finding, Outcome};
 pub(crate) use guide::Guide;
+pub(crate) use offer::Next;
 pub(crate) use plan::{Plan, Step};
-pub(crate) use sandbox::Sandbox;
+pub(crate) use sandbox::{Sandbox, suits_guide};
 pub(crate) use score::{Row, Score};
 pub(crate) use sequence::Sequence;
 
@@ -53,6 +55,8 @@ pub(crate) struct Campaign {
     /// The progress of *Next*. A sandbox reports to the sequence of the visitor's own bank.
     pub sequence: Sequence,
     pub plan: Option<Plan>,
+    /// The guide, while it has the headline.
+    pub guide: Option<Guide>,
     judge: Judge,
     /// The attacks before this run began.
     earlier: Score,
@@ -79,7 +83,7 @@ pub(crate) enum Attacker {
 pub(crate) struct Panel {
     pub title: &'static str,
     pub score: Score,
-    pub guide: Option<Guide>,
+    pub next: Option<Next>,
     pub extent: Extent,
 }
 
@@ -88,6 +92,7 @@ pub(crate) struct Panel {
 pub(crate) enum Extent {
     List,
     NewestRow,
+    /// One line with the count, which opens the list.
     CountOnly,
 }
 
@@ -173,6 +178,14 @@ impl Campaign {
         results
     }
 
+    /// Returns the row with which this run has completed a part of the sequence. A forgery ends with the
+    /// clock held, so its row may still be open.
+    pub(crate) fn row_of(&self, kind: Kind, sandbox: Option<Sandbox>) -> Option<Row> {
+        let completed = self.results(sandbox).into_iter().find(|(part, _)| *part == kind);
+        let open = || self.live.rows.last().filter(|_| kind == Kind::Forgery).cloned();
+        completed.map(|(_, row)| row).or_else(open)
+    }
+
     /// Returns the text for screen readers about the events after `last_seen`. Each result is in it
     /// once, and replaces the news of the crashes and elections that it describes.
     pub(crate) fn announcement(
@@ -198,13 +211,13 @@ impl Campaign {
         Some(sentences.join(" "))
     }
 
-    /// Builds the region without its guide, unless there is nothing to list or to invite.
+    /// Builds the region without *Next*, unless there is nothing to list or to invite.
     pub(crate) fn panel(&self, attacker: Attacker) -> Option<Panel> {
         let title = match attacker {
             Attacker::Visitor => "Your attacks",
             Attacker::Unknown if self.score.rows.is_empty() => return None,
             Attacker::Unknown => "Attacks in this run",
         };
-        Some(Panel { title, score: self.score.clone(), guide: None, extent: Extent::List })
+        Some(Panel { title, score: self.score.clone(), next: None, extent: Extent::List })
     }
 }

@@ -1,8 +1,8 @@
 //! The steps of one part of the sequence, from the press on *Next* to its result.
 //!
 //! A plan is asked for its next step whenever the page is refreshed, however much virtual time lies
-//! in between. So it waits only for states that last, never for a moment. A picture in which nothing
-//! moves, such as the dark servers, stays for some real time.
+//! in between. So it waits only for states that last, never for a moment. It is not asked while the
+//! guide's sentence is being read.
 
 use super::Kind;
 use crate::model::queries::actions::{is_cut, remedy};
@@ -37,8 +37,6 @@ pub(crate) struct Plan {
     pub(super) stage: Stage,
     steps: u32,
     begun_at: Time,
-    /// The real time of the last step, in milliseconds.
-    stepped_at_ms: f64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +58,7 @@ impl Plan {
     pub(crate) fn new(kind: Kind, world: &World) -> Self {
         let is_scripted = kind.definition().strike.is_none();
         let stage = if is_scripted { Stage::Watching } else { Stage::Preparing };
-        Self { kind, stage, steps: 0, begun_at: world.now(), stepped_at_ms: 0.0 }
+        Self { kind, stage, steps: 0, begun_at: world.now() }
     }
 
     /// Whether the plan can go on after an action of the visitor. It would undo anything but a
@@ -78,27 +76,13 @@ impl Plan {
         matches!(self.stage, Stage::RealBlock(_) | Stage::ForgedBlock)
     }
 
-    /// Returns the real time until which a still picture stays, in milliseconds.
-    pub(crate) fn still_until_ms(&self) -> Option<f64> {
-        let duration_ms = match self.stage {
-            Stage::RealBlock(_) => 2_000.0,
-            Stage::Dark(_) => 3_000.0,
-            Stage::ForgedBlock => 5_000.0,
-            Stage::Preparing | Stage::Lying(_) | Stage::Watching => return None,
-        };
-        Some(self.stepped_at_ms + duration_ms)
+    /// Whether nothing moves in this stage, so that only the guide's sentence makes it last.
+    pub(crate) fn is_still(&self) -> bool {
+        matches!(self.stage, Stage::Dark(_) | Stage::RealBlock(_) | Stage::ForgedBlock)
     }
 
-    /// Returns the step that is due at the real time `now_ms`. The caller must carry it out at once.
-    pub(crate) fn advance(
-        &mut self,
-        simulation: &Simulation,
-        has_result: bool,
-        now_ms: f64,
-    ) -> Option<Step> {
-        if self.still_until_ms().is_some_and(|until_ms| now_ms < until_ms) {
-            return None;
-        }
+    /// Returns the step that is due. The caller must carry it out at once.
+    pub(crate) fn advance(&mut self, simulation: &Simulation, has_result: bool) -> Option<Step> {
         let world = simulation.world();
         let Some(step) = self.due(simulation, has_result) else {
             let acted_at = world.actions().last().map_or(Time::ZERO, |last| last.at);
@@ -106,7 +90,6 @@ impl Plan {
             return (waited > patience(world)).then_some(Step::GiveUp);
         };
         self.steps += 1;
-        self.stepped_at_ms = now_ms;
         let is_going_round = self.stage == Stage::Preparing && self.steps > STEPS_MAX;
         Some(if is_going_round { Step::GiveUp } else { step })
     }

@@ -21,8 +21,16 @@ use std::ops::Range;
 /// Whether every member is present and has the leader's chain, except for one liar. A violated
 /// invariant, such as a commit on too few disks, has then left nothing at risk.
 pub(super) fn has_converged(world: &World) -> bool {
-    let liar = world.nodes().find(|(_, node)| !node.tricks().is_empty()).map(|(id, _)| id);
-    standing::leader(world, Needs::AllMembers { except: liar }).is_some()
+    standing::leader(world, Needs::AllMembers { except: liar(world) }).is_some()
+}
+
+/// Whether every request has its answer, and the disks in the leader's reach show that.
+pub(super) fn has_caught_up(world: &World) -> bool {
+    standing::leader(world, Needs::Settled { except: liar(world) }).is_some()
+}
+
+pub(super) fn liar(world: &World) -> Option<ServerId> {
+    world.nodes().find(|(_, node)| !node.tricks().is_empty()).map(|(id, _)| id)
 }
 
 /// Whether every request has its answer that an attack at this time puts at stake. Automatic payments

@@ -1,6 +1,6 @@
 //! Chooses the bank in which an attack of the sequence takes place.
 
-use super::definition::Bank;
+use super::definition::{Bank, can_pay};
 use super::{Kind, Sequence, lost_reply};
 use crate::features::sidebar::rules;
 use crate::model::queries::actions::pay;
@@ -92,6 +92,16 @@ impl Sandbox {
     pub(super) fn inherited_actions(self) -> usize {
         if let Source::Copy { actions } = self.source { actions } else { 0 }
     }
+}
+
+/// Whether the guide's sentences on a step hold in a bank. They speak of safe rules, of a majority, and
+/// of payments that go through.
+pub(crate) fn suits_guide(kind: Kind, bank: &Simulation) -> bool {
+    let world = bank.world();
+    let pays = matches!(kind, Kind::Payment | Kind::Crash | Kind::Partition | Kind::Lie);
+    let has_funds = pay(world).is_some_and(|(_, payment)| can_pay(world, &payment));
+    kind.loses_reply()
+        || (obstacle(kind, bank, &Sequence::default()).is_none() && (has_funds || !pays))
 }
 
 /// Says why the visitor's bank cannot show an attack, or would be at risk in it.

@@ -3,6 +3,7 @@
 //! parent hash, nonce and hash.
 
 use super::hash::{ShortHash, target};
+use crate::model::pointer::Target;
 use crate::model::queries::membership::member_lines;
 use crate::model::queries::refusals;
 use crate::model::tamper::{BlockStatus, Tampering};
@@ -45,6 +46,16 @@ pub struct BlockCard {
     pub(crate) is_twin: bool,
     /// Whether the block changes the membership, and has no payments.
     pub(crate) is_about_members: bool,
+    /// The part that the sidebar's sentence points at.
+    pub(crate) pointed: Option<CardPart>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CardPart {
+    Whole,
+    Parent,
+    Nonce,
+    Hash,
 }
 
 /// The state of a block, which decides its card's status and colour.
@@ -173,6 +184,7 @@ impl BlockCard {
             remark: None,
             requests: body.transactions.iter().map(|payment| payment.id).collect(),
             is_twin: false,
+            pointed: None,
             is_about_members: body.membership.is_some() && body.transactions.is_empty(),
         }
     }
@@ -207,6 +219,20 @@ impl BlockCard {
         if self.lines == [Line::NewLeader] {
             self.lines = vec![Line::Remark(NEW_LEADER_BRIEF.into())];
         }
+    }
+
+    /// Returns the part of this card that shows a target, if one does.
+    pub(super) fn part(&self, target: Target) -> Option<CardPart> {
+        Some(match target {
+            Target::Block(index, term) if (index.0, term.0) == (self.index, self.term) => {
+                CardPart::Whole
+            }
+            Target::Charges(request) if self.requests.contains(&request) => CardPart::Whole,
+            Target::Nonce(index) if index.0 == self.index => CardPart::Nonce,
+            Target::Hash(index) if index.0 == self.index => CardPart::Hash,
+            Target::Hash(index) if index.0 + 1 == self.index => CardPart::Parent,
+            _ => return None,
+        })
     }
 
     /// Returns the state as the header words it.

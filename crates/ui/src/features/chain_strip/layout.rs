@@ -1,6 +1,7 @@
 //! Decides how many block cards fit into the blockchain strip under the diagram, and how much each
 //! of them shows. A *chip* is a small button that pages to older or newer blocks.
 
+use crate::model::pointer::Target;
 use crate::model::selection::UiState;
 use crate::platform::address::Display;
 
@@ -17,6 +18,11 @@ const HEIGHT_MIN: u32 = 200;
 const HEIGHT_FOR_FULL_CARDS: u32 = 420;
 const HEIGHT_FOR_NARROW_CARDS: u32 = 400;
 const HEIGHT_FOR_FORK: u32 = 520;
+
+/// The least height that leaves room for the strip and for the disks, and the same for each server
+/// of a large cluster.
+const HEIGHT_MIN_WITH_DISKS: u32 = 270;
+const HEIGHT_PER_DISK: u32 = 54;
 
 /// The width at which a projector lays the strip out, before it is scaled to the screen.
 const PROJECTOR_WIDTH: u32 = 842;
@@ -53,10 +59,15 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// Lays out the strip in the room that it shares with the diagram. Returns `None` if the
-    /// diagram needs all of it, unless the user is tampering with a block, which is done in the
-    /// strip.
-    pub(crate) fn new(state: &UiState, display: Display) -> Option<Self> {
+    /// Lays out the strip in the room that it shares with the diagram. Returns `None` if the diagram needs
+    /// all of it. The strip stays for tampering, which is done in it, and for a part of a card that is
+    /// `pointed` at.
+    pub(crate) fn new(
+        state: &UiState,
+        display: Display,
+        pointed: Option<Target>,
+        servers: usize,
+    ) -> Option<Self> {
         let is_tampering = state.tampering.is_some();
         let (width, height) = match state.strip.room {
             (width, height) if display == Display::Lecture => {
@@ -69,7 +80,15 @@ impl Layout {
             if is_narrow { HEIGHT_FOR_NARROW_CARDS } else { HEIGHT_FOR_FULL_CARDS };
         let widths = if is_narrow { NARROW_WIDTHS } else { WIDE_WIDTHS };
         let room = width.saturating_sub(widths.padding + widths.chip);
-        (is_tampering || height >= HEIGHT_MIN).then(|| Self {
+        let least = match pointed {
+            Some(target) if target.is_only_on_card() => 0,
+            Some(Target::Disk(_) | Target::Disks) => {
+                HEIGHT_MIN_WITH_DISKS.max(HEIGHT_PER_DISK * servers as u32)
+            }
+            Some(Target::Block(..)) => HEIGHT_MIN_WITH_DISKS,
+            _ => HEIGHT_MIN,
+        };
+        (is_tampering || height >= least).then(|| Self {
             cards: if is_narrow { 2 } else { u64::from(room / (widths.card + widths.gap)).max(2) },
             widths,
             room,

@@ -18,6 +18,7 @@ pub(crate) mod layout;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use crate::model::pointer::Target;
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::logs::Logs;
 use crate::model::standing::main_chain::{MainChain, holds};
@@ -52,6 +53,8 @@ pub(crate) struct Strip {
     /// While tampering: all servers, and the one whose copy is shown.
     pub copy: Option<(Vec<ServerId>, ServerId)>,
     pub difficulty: u8,
+    /// The thing that the sidebar's sentence points at.
+    pub pointed: Option<Target>,
     /// The second of the browser's clock in which this was built. The runtime sets it, so that with
     /// reduced motion the nonces change only once a second.
     pub second: u64,
@@ -86,7 +89,7 @@ impl Strip {
     /// Builds the strip as it is outside the tour.
     #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(crate) fn of(branches: &Branches, state: &UiState, display: Display) -> Option<Self> {
-        Self::build(branches, state, display, MemberBlocks::Full)
+        Self::build(branches, state, display, MemberBlocks::Full, None)
     }
 
     /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
@@ -95,9 +98,10 @@ impl Strip {
         state: &UiState,
         display: Display,
         members: MemberBlocks,
+        pointed: Option<Target>,
     ) -> Option<Self> {
         let (shown, edit) = (branches.shown(), state.tampering.as_deref());
-        let layout = Layout::new(state, display)?;
+        let layout = Layout::new(state, display, pointed, shown.world().nodes().count())?;
         let logs = Logs::with_commits(shown);
         let main = MainChain::of(&logs);
 
@@ -108,7 +112,8 @@ impl Strip {
 
         // Choose the blocks that fit, and build their cards. The view starts one block earlier,
         // because a card looks at its parent's term.
-        let mut indexes = visible_indexes(&main, copy, state, layout.cards);
+        let mut indexes =
+            visible_indexes(&main, copy, state, layout.cards, pointed.and_then(Target::index));
         let columns =
             fit_columns(&main, fork.as_ref(), &mut indexes, layout, edit.is_some(), members);
         let view = shown.view(|_| indexes.first.saturating_sub(1)..=indexes.last);
@@ -132,9 +137,13 @@ impl Strip {
             fork,
             copy: copy.map(|server| (logs.all.iter().map(|log| log.id).collect(), server)),
             difficulty: logs.world.setup().work.difficulty,
+            pointed,
             second: 0,
         };
         strip.mark_twins(&main);
+        strip
+            .all_cards()
+            .for_each(|card| card.pointed = pointed.and_then(|target| card.part(target)));
 
         // The selection names one server's block, and any card of that same block is highlighted.
         if let Some(Selection::Block(server, index)) = state.look.selection {
@@ -226,6 +235,7 @@ fn visible_indexes(
     copy: Option<ServerId>,
     state: &UiState,
     cards: u64,
+    pointed: Option<Index>,
 ) -> IndexRange {
     let (lowest, newest) = match copy.and_then(|server| main.logs.get(server)) {
         Some(log) => (log.base.0, log.last.0),
@@ -241,7 +251,7 @@ fn visible_indexes(
             Some(first.max((last_changed + 2).saturating_sub(cards)))
         }
         (None, Some(Selection::Block(_, index))) => Some(index.0),
-        _ => None,
+        _ => pointed.map(|index| index.0),
     };
     state.strip.position.heights((lowest, newest), cards, selected)
 }

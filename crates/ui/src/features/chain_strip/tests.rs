@@ -244,7 +244,7 @@ fn the_layout_drops_parts_as_the_room_shrinks() {
     let layout = |room| {
         let mut state = UiState::default();
         state.strip.room = room;
-        let layout = Layout::new(&state, Display::Page)?;
+        let layout = Layout::new(&state, Display::Page, None, 5)?;
         Some((layout.cards, layout.is_narrow, layout.is_low, layout.has_room_for_fork))
     };
     assert_eq!(layout((1552, 944)), Some((7, false, false, true)), "1920 by 1080");

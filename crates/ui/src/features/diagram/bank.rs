@@ -190,6 +190,7 @@ fn client(
             .serial_number()
             .filter(|_| page.serial_numbers != SerialNumbers::Hidden),
         side: None,
+        is_pointed: page.pointed.is_some_and(|target| target.is_balance_of(id)),
         is_selected: selected == Some(id),
         is_dimmed: emphasis.dims(Endpoint::Client(id)),
         differs: emphasis.clients_that_differ.contains(&id),

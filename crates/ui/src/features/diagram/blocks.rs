@@ -7,7 +7,7 @@ use raftbank_view::{ClusterView, Entry, ServerView, Slot, Status};
 use std::ops::RangeInclusive;
 
 /// Returns the indexes of the `count` blocks that a server's disk shows. These are its newest,
-/// unless that would hide `pinned`, the block that the user is tampering with. Index 0 is never
+/// unless that would hide `pinned`, a block that is tampered with or pointed at. Index 0 is never
 /// shown.
 pub(crate) fn window(
     server: &ServerView,

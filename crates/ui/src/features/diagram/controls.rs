@@ -23,6 +23,8 @@ pub struct Controls {
     pub cards: Vec<Rc<(ClientMark, Rect)>>,
     /// The buttons, such as Restart, that bring back a server that is down, paused or damaged.
     pub remedies: Vec<(Remedy, Rect)>,
+    /// Whether those buttons name their servers, because they stand too close to tell whose they are.
+    pub(crate) names_remedies: bool,
     /// The buttons on the links, in a challenge.
     pub(crate) link_buttons: Vec<LinkButton>,
     pub form: Option<PayForm>,
@@ -71,9 +73,11 @@ impl Controls {
         });
         let servers = diagram.servers.iter().map(|server| server.id);
         let account = form.as_ref().map(|form| Account::of(simulation, form.client.id));
+        let remedies: Vec<_> = remedies.collect();
         Self {
             cards: cards.map(Rc::new).collect(),
-            remedies: remedies.collect(),
+            names_remedies: remedies.len() > 1 && !layout.sizes.captions,
+            remedies,
             link_buttons: diagram.link_buttons.clone(),
             statement: account.and_then(|account| account.statement()).map(Rc::new),
             balances: form

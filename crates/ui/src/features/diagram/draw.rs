@@ -281,16 +281,23 @@ fn disk_with_blocks(blocks: &[BlockMark], at: &Rect, sizes: &Sizes) -> String {
     let mut svg = format!(
         "<rect class=\"tray\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"6\"/>"
     );
-    let (mut left, top) = (at.x + DISK_PADDING, at.bottom() - DISK_PADDING - sizes.block.1);
-    for mark in blocks {
-        svg += &block(mark, left, top, sizes);
-        left += sizes.block.0 + sizes.gap;
+    for (slot, mark) in blocks.iter().enumerate() {
+        let place = block_box(at, slot, sizes);
+        svg += &block(mark, place.x, place.y, sizes);
     }
+    let Rect { x: left, y: top, .. } = block_box(at, blocks.len(), sizes);
     if at.right() - left > 3.0 * sizes.number {
         let baseline = top + sizes.block.1 / 2.0 + 0.36 * sizes.number;
         svg += &text("tray-name", at.right() - 7.0, baseline, sizes.number, "disk");
     }
     svg
+}
+
+/// Returns the box of a disk's slot, counted from the left.
+pub(super) fn block_box(disk: &Rect, slot: usize, sizes: &Sizes) -> Rect {
+    let (width, height) = sizes.block;
+    let left = disk.x + DISK_PADDING + slot as f64 * (width + sizes.gap);
+    Rect::new(left, disk.bottom() - DISK_PADDING - height, width, height)
 }
 
 /// Draws one block of a disk, with its index inside, or with its term inside and its index above.

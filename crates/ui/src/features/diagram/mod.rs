@@ -40,6 +40,7 @@ pub mod motion;
 mod obstacles;
 mod order;
 mod placement;
+mod pointer;
 mod regroup;
 mod roles;
 pub(crate) mod shapes;
@@ -62,6 +63,7 @@ pub use placement::Placement;
 pub use sizes::Sizes;
 
 use crate::features::clients::Line;
+use crate::model::pointer::Target;
 use crate::model::queries::Condition;
 use geometry::Rect;
 use raftbank_bank::base::{ClientId, Index, ServerId};
@@ -109,6 +111,11 @@ pub struct PageContext {
     pub(crate) forbids_drag: bool,
     /// Whether servers that have yet to join the cluster are left out, as in the tour.
     pub(crate) hides_spares: bool,
+    /// Whether a lesson asks a question. The diagram then shows roles, terms and cuts, but not what
+    /// follows from them: which leader is outdated, and which side has a majority.
+    pub(crate) hides_verdicts: bool,
+    /// The thing that the sidebar's sentence points at.
+    pub(crate) pointed: Option<Target>,
 }
 
 /// The places at which the diagram shows the serial numbers of requests.
@@ -224,6 +231,8 @@ pub struct ClientMark {
     pub(crate) serial_number: Option<u64>,
     /// Its side of a partition, unless it reaches every server.
     pub(crate) side: Option<ClientSide>,
+    /// Whether the sidebar's sentence points at its balance.
+    pub(crate) is_pointed: bool,
     pub is_selected: bool,
     /// Whether it is faded, because others are highlighted.
     pub is_dimmed: bool,

@@ -13,6 +13,7 @@ use super::{
     ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, PageContext, SerialNumbers,
     ServerMark, Tone,
 };
+use crate::model::pointer::Target;
 use crate::model::queries::Condition;
 use crate::model::queries::membership::member_kind;
 use crate::model::selection::{Selection, ViewState};
@@ -46,11 +47,11 @@ impl ClusterDiagram {
         let bank = BankLayer::of(simulation);
         let mut view = simulation.view_of_indexes(|view| {
             // The view needs only the blocks that are drawn, but the layout has not yet decided how
-            // many those are. The block that is being tampered with stays in sight, so each count
-            // may show other blocks, and all counts are covered.
-            let counts = if page.tampering.is_some() { 1 } else { MAX_BLOCKS }..=MAX_BLOCKS;
+            // many those are. A pinned block stays in sight, so each count may show other blocks, and
+            // all counts are covered.
+            let counts = if page.pinned().is_some() { 1 } else { MAX_BLOCKS }..=MAX_BLOCKS;
             let windows = counts.flat_map(|count| {
-                view.servers.iter().map(move |server| blocks::window(server, count, page.tampering))
+                view.servers.iter().map(move |server| blocks::window(server, count, page.pinned()))
             });
             windows.flatten().map(Index).collect()
         });
@@ -93,7 +94,9 @@ impl ClusterDiagram {
         let groups: Vec<Vec<usize>> =
             sides.iter().map(|side| side.iter().map(position).collect()).collect();
         let minorities = sides.iter().filter(|side| {
-            sides.len() > 1 && side.iter().all(|id| lacks_majority(view, *id, side))
+            !page.hides_verdicts
+                && sides.len() > 1
+                && side.iter().all(|id| lacks_majority(view, *id, side))
         });
 
         // Blocks must be wide enough for the longest index or term.
@@ -131,7 +134,7 @@ impl ClusterDiagram {
             let mut status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
             status.member = member_kind(view, own);
             let mut mark = server(view, own, &status, &layout, view_state, emphasis);
-            let indexes = blocks::window(own, layout.sizes.blocks, page.tampering).map(Index);
+            let indexes = blocks::window(own, layout.sizes.blocks, page.pinned()).map(Index);
             mark.blocks =
                 indexes.map(|index| blocks::block(view, own, index, view_state)).collect();
 
@@ -140,9 +143,14 @@ impl ClusterDiagram {
             let fault = status.fault_caption();
             let mut caption = fault
                 .map(|fault| CaptionText::new(Tone::Open, [fault.to_owned()]))
-                .or_else(|| role_caption(view, &status, mark.goal, groups.len() > 1))
+                .or_else(|| {
+                    if page.hides_verdicts && status.activity.is_leader() {
+                        return Some(CaptionText::new(Tone::Plain, ["leader".to_owned()]));
+                    }
+                    role_caption(view, &status, mark.goal, groups.len() > 1)
+                })
                 .or_else(|| joint_member(view, own))
-                .or_else(|| minority(view, own.id, &sides));
+                .or_else(|| minority(view, own.id, &sides).filter(|_| !page.hides_verdicts));
             if let Some(bank) = bank {
                 // A damaged disk keeps the marks of its damage.
                 if !matches!(own.status, Some(Status::Unreadable(_))) {
@@ -194,6 +202,7 @@ impl ClusterDiagram {
             buttons.extend(diagram.link_buttons.iter().map(|button| button.place));
         }
         diagram.place_captions(wanted, buttons);
+        diagram.make_room_for_term();
         diagram
     }
 
@@ -217,6 +226,11 @@ impl ClusterDiagram {
 }
 
 impl PageContext {
+    /// Returns the block that stays in view on the disks.
+    fn pinned(self) -> Option<Index> {
+        self.tampering.or(self.pointed.and_then(Target::index))
+    }
+
     /// Removes the servers that are not drawn from a view.
     pub(crate) fn leave_out_hidden(self, view: &mut ClusterView) {
         if self.hides_spares

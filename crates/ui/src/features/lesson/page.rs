@@ -4,6 +4,7 @@ use crate::features::sidebar::{
     AnswerOption, AnswerVerdict, Footer, FooterButton, Offer, Suggestion, Title, Tone,
 };
 use crate::model::command::Command;
+use crate::model::pointer::Pointer;
 use raftbank_bank::base::{Endpoint, Rule, ServerId};
 
 /// One page of a lesson.
@@ -35,6 +36,8 @@ pub(crate) struct TourGuidance {
     pub feedback: Option<String>,
     /// The move that the step is waiting for.
     pub prompt: Option<FooterButton>,
+    /// The words of the step's text that point at something.
+    pub pointer: Option<Pointer>,
     pub has_tracker: bool,
     /// Whether terms, and hashes, are hidden because the tour has not introduced them yet.
     pub hides_terms: bool,

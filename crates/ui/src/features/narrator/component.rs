@@ -52,7 +52,7 @@ pub(crate) fn NarrationView(Props { narration, marking, children, send }: &Props
             if let Narration::Bank(bank) = &**narration {
                 { headline_with_why(headline, &bank.why, bank.news.as_deref(), send) }
             } else {
-                { component::headline(headline) }
+                { component::pointing_headline(headline, narration.step().and_then(|step| step.tour.pointer.as_ref())) }
             }
             { body(narration, marking.as_ref(), send) }
             { children.clone() }

@@ -2,6 +2,7 @@
 
 use super::{Actions, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
 use crate::model::command::Command;
+use crate::model::pointer::Pointer;
 use crate::model::queries::rules;
 use crate::widgets::press::press;
 use crate::widgets::{self, Icon};
@@ -11,6 +12,20 @@ use yew::prelude::*;
 
 pub(crate) fn headline(text: &str) -> Html {
     html! { <h1 class="headline">{ words(text) }</h1> }
+}
+
+/// Renders the headline of a step of the guide or of a lesson, and marks the words that point.
+pub(crate) fn pointing_headline(text: &str, pointer: Option<&Pointer>) -> Html {
+    html! { <h1 class="headline">{ pointing_words(text, pointer) }</h1> }
+}
+
+pub(crate) fn pointing_words(text: &str, pointer: Option<&Pointer>) -> Html {
+    match pointer.and_then(|pointer| pointer.split(text)) {
+        Some([before, marked, after]) => {
+            html! { <>{ words(before) }<mark>{ words(marked) }</mark>{ words(after) }</> }
+        }
+        None => words(text),
+    }
 }
 
 pub(crate) fn explanation(text: Option<&str>) -> Html {

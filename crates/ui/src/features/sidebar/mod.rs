@@ -165,7 +165,7 @@ pub struct Suggestion {
 }
 
 impl Suggestion {
-    pub(super) fn new(
+    pub(crate) fn new(
         icon: Icon,
         name: impl Into<String>,
         about: impl Into<String>,

@@ -2,6 +2,7 @@
 
 use super::{Row, RowState, Tracker};
 use crate::model::command::Command;
+use crate::model::pointer::Target;
 use crate::model::selection::Selection;
 use crate::widgets::Icon;
 use crate::widgets::press::press;
@@ -14,12 +15,14 @@ const PHONE_ROWS: usize = 5;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub tracker: Rc<Tracker>,
+    pub pointed: Option<Target>,
     pub send: Callback<Command>,
 }
 
 #[component]
-pub(crate) fn TrackerView(Props { tracker, send }: &Props) -> Html {
-    let rows = tracker.rows.iter().zip(tracker.ranks());
+pub(crate) fn TrackerView(Props { tracker, pointed, send }: &Props) -> Html {
+    let pointed = pointed.and_then(|target| tracker.row_of(target));
+    let rows = tracker.rows.iter().zip(tracker.ranks(pointed.unwrap_or_else(|| tracker.focus())));
     html! {
         <section class={classes!("tracker", tracker.request.is_none().then_some("is-empty"))} aria-label="Payment">
             <h2>
@@ -30,17 +33,17 @@ pub(crate) fn TrackerView(Props { tracker, send }: &Props) -> Html {
                     { &tracker.title }
                 }
             </h2>
-            <ol>{ for rows.map(|(row, rank)| list_item(row, rank)) }</ol>
+            <ol>{ for rows.map(|(row, rank)| list_item(row, rank, pointed.is_some() && rank == 0)) }</ol>
         </section>
     }
 }
 
 /// Renders a row. `rank` orders the rows by importance, from 0, so that the stylesheet can hide the
 /// least important on a small screen.
-fn list_item(row: &Row, rank: usize) -> Html {
+fn list_item(row: &Row, rank: usize, is_pointed: bool) -> Html {
     let (class, spoken, icon) = style(row.state);
     html! {
-        <li class={classes!(class, (rank == 0).then_some("is-focus"))} data-rank={rank.min(PHONE_ROWS).to_string()}
+        <li class={classes!(class, (rank == 0).then_some("is-focus"), is_pointed.then_some("is-pointed"))} data-rank={rank.min(PHONE_ROWS).to_string()}
             aria-current={(row.state == RowState::Current).then_some("step")}>
             <i role="img" aria-label={spoken}>{ for icon.map(Icon::view) }</i>
             <span>{ &row.text }</span>

@@ -12,6 +12,7 @@ mod rows;
 mod tests;
 
 use crate::features::clients::Account;
+use crate::model::pointer::Target;
 use crate::model::queries::faults;
 use crate::model::standing::{BankChain, Loss};
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
@@ -156,14 +157,24 @@ impl Tracker {
         current.or_else(failed).or(last).unwrap_or_default()
     }
 
-    /// Ranks each row by how much it matters, from 0 for the focus. A small screen shows the first
-    /// few ranks.
+    /// Returns the position of the row that shows a target, if one does.
+    pub(crate) fn row_of(&self, target: Target) -> Option<usize> {
+        let last_retry = self.rows.iter().rposition(|row| row.state == RowState::Retry);
+        match target {
+            Target::CurrentStep => Some(self.focus()),
+            Target::Retry => Some(last_retry.unwrap_or_else(|| self.focus())),
+            _ => None,
+        }
+    }
+
+    /// Ranks each row by how much it matters, from 0 for the row at `focus`. A small screen shows the
+    /// first few ranks.
     ///
     /// Finished steps give way first, then the steps furthest ahead, then the oldest detours. The row
     /// that names the payment's block outlasts every dead end, or the steps below it would seem to be
     /// about the dead end's block.
-    pub(crate) fn ranks(&self) -> Vec<usize> {
-        let (rows, focus) = (&self.rows, self.focus());
+    pub(crate) fn ranks(&self, focus: usize) -> Vec<usize> {
+        let rows = &self.rows;
         let last_retry = rows.iter().rposition(|row| row.state == RowState::Retry);
         // A higher pair matters more. Within one level, the position breaks the tie.
         let importance = |position: usize| match rows[position].state {

@@ -181,7 +181,8 @@ fn generated_load_is_not_followed() {
 
 /// Returns the texts of the rows that a screen with room for `count` of them shows.
 fn shown(tracker: &Tracker, count: usize) -> Vec<&str> {
-    let rows = tracker.rows.iter().zip(tracker.ranks()).filter(|(_, rank)| *rank < count);
+    let rows =
+        tracker.rows.iter().zip(tracker.ranks(tracker.focus())).filter(|(_, rank)| *rank < count);
     rows.map(|(row, _)| row.text.as_str()).collect()
 }
 
@@ -189,7 +190,8 @@ fn shown(tracker: &Tracker, count: usize) -> Vec<&str> {
 fn a_phone_keeps_the_detours_and_the_current_step() {
     let tracker =
         Follower::default().updated(&play(&format!("{STRANDED}; run until Alice retries")));
-    let rows = tracker.rows.iter().zip(tracker.ranks()).filter(|(_, rank)| *rank < 4);
+    let rows =
+        tracker.rows.iter().zip(tracker.ranks(tracker.focus())).filter(|(_, rank)| *rank < 4);
     let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
     assert_eq!(states, ["Stalled", "Retry", "Current", "Later"]);
 }

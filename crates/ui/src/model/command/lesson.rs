@@ -8,7 +8,7 @@ pub enum LessonCommand {
     /// Returns to the start of this step, or of the previous one.
     Back,
     Answer(usize),
-    /// Leaves the lesson and keeps its bank for free play.
+    /// Leaves the lesson or the guide, and keeps its bank for free play.
     Free,
     /// Restarts the challenge, or plays a file of payments from its start.
     Again,

@@ -10,7 +10,7 @@ use raftbank_bank::sign::{BlockId, Text};
 use raftbank_sim::check::Accountability;
 use raftbank_sim::sim::{Simulation, World};
 
-fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
+pub(crate) fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
     let accountability = simulation.checkers().accountability();
     accountability.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
 }

@@ -56,7 +56,7 @@ impl Loss {
         }
     }
 
-    fn is_repeated(&self) -> bool {
+    pub(crate) fn is_repeated(&self) -> bool {
         Some(self.kind) == self.payment.amount.checked_mul(2).map(LossKind::Moved)
     }
 }

@@ -3,10 +3,8 @@
 //! [`attacks`](crate::features::attacks) explains the sequence, its plans and its sandboxes.
 
 use super::Controller;
-use crate::features::attacks::{Attacker, Ending, Extent, Guide, Kind, Panel, Plan, Sandbox, Step};
-use crate::features::lesson::tour;
+use crate::features::attacks::{Attacker, Ending, Extent, Kind, Next, Panel, Plan, Sandbox, Step};
 use crate::features::run_kind::RunKind;
-use crate::features::sidebar::announce;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
@@ -38,6 +36,7 @@ impl Controller {
             self.session.undo = None;
         }
         self.clear_sidebar();
+        self.leave_guide();
         let own = &self.session.run;
         let history = own.branches.live().history();
         let Some(kind) = next else {
@@ -50,6 +49,7 @@ impl Controller {
             self.enter(sandbox);
         }
         self.session.run.attacks.plan = Some(Plan::new(kind, self.simulation().world()));
+        self.lead_step(kind);
         self.play(true);
     }
 
@@ -73,10 +73,18 @@ impl Controller {
             self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
         }
         self.update_score(attacker);
+
+        // A step's first action is due at once, so the guide speaks only after that.
+        if self.session.run.attacks.guide.as_ref().is_none_or(|guide| guide.explanation().is_some())
+        {
+            self.follow_guide();
+        }
         while self.advance_plan() {
             self.update_score(attacker);
+            self.follow_guide();
             self.screen.schedule.request_full_refresh();
         }
+        self.follow_guide();
     }
 
     /// Derives the score, and reports its results to the sequence of the visitor's own bank.
@@ -100,15 +108,19 @@ impl Controller {
 
     /// Takes one step of the plan, and returns whether another may be due.
     fn advance_plan(&mut self) -> bool {
-        if !self.may_plan_advance() {
+        let is_being_read =
+            self.plan_waits_until_ms().is_some_and(|at_ms| self.platform.clock_ms() < at_ms);
+        if !self.may_plan_advance() || is_being_read {
             return false;
         }
-        // The plan is set aside meanwhile, so that its own actions do not interrupt it.
+        // The plan and the guide are set aside meanwhile, so that the plan's actions end neither.
         let run = &mut self.session.run;
         let Some(mut plan) = run.attacks.plan.take() else { return false };
-        let has_result =
-            run.attacks.results(run.kind.sandbox()).iter().any(|(kind, _)| *kind == plan.kind);
-        let step = plan.advance(run.branches.shown(), has_result, self.platform.clock_ms());
+        let mut guide = run.attacks.guide.take();
+        let row = run.attacks.row_of(plan.kind, run.kind.sandbox());
+        let has_result = row.as_ref().is_some_and(|row| row.completes.is_some());
+        let step = plan.advance(run.branches.shown(), has_result);
+        let goes_on = !matches!(step, Some(Step::Finish | Step::GiveUp));
         let has_stepped = step.is_some();
         match step {
             None => {}
@@ -116,15 +128,17 @@ impl Controller {
             Some(Step::Tamper(commands)) => {
                 commands.into_iter().for_each(|command| self.tamper(command))
             }
-            Some(Step::Finish) => return false,
+            Some(Step::Finish) => {
+                guide.iter_mut().for_each(|guide| guide.finish(&self.scene(), row.as_ref()))
+            }
             Some(Step::GiveUp) => {
                 self.session.own_bank().attacks.sequence.has_stalled = true;
                 self.show_notice(GIVEN_UP);
-                return false;
             }
         }
-        self.session.run.attacks.plan = Some(plan);
-        has_stepped
+        self.session.run.attacks.plan = goes_on.then_some(plan);
+        self.session.run.attacks.guide = guide;
+        has_stepped && goes_on
     }
 
     /// Whether an action would land at the end of the live branch, and in the bank that is shown.
@@ -141,17 +155,21 @@ impl Controller {
         let is_covered = self.navigation.tool.is_some()
             || self.is_learning()
             || (plan.kind == Kind::Forgery && self.screen.state.look.panel.is_some());
-        let is_held = self.waits_for_play() && plan.still_until_ms().is_some();
+        let is_held = self.waits_for_play() && plan.is_still();
         self.attacker().is_some() && self.may_attack() && !is_covered && !is_held
     }
 
-    /// Returns the real time at which the plan's still picture ends.
+    /// Returns the real time at which a plan that waits for the reader may go on.
     pub(super) fn plan_deadline_ms(&self) -> Option<f64> {
-        self.session.run.attacks.plan.as_ref()?.still_until_ms().filter(|_| self.may_plan_advance())
+        let is_still = self.session.run.attacks.plan.as_ref()?.is_still();
+        self.plan_waits_until_ms().filter(|_| is_still && self.may_plan_advance())
     }
 
-    /// Ends a plan that cannot go on after the visitor's action at the end of the live branch.
+    /// Ends the guide after the visitor's action at the end of the live branch, and a plan that cannot go
+    /// on.
     pub(super) fn interrupt_plan(&mut self, action: &Action) {
+        self.leave_guide();
+
         // Any action ends a script, so the sandbox will not lose its reply.
         let run = &mut self.session.run;
         let ends_script = run.kind.sandbox().is_some() && !run.script.steps.is_empty();
@@ -167,42 +185,28 @@ impl Controller {
     /// Executes the visitor's own command in the Tamper panel, which takes over from any plan.
     pub(super) fn tamper_by_hand(&mut self, command: TamperCommand) {
         self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
+        self.screen.shows_evidence = true;
         self.tamper(command);
-    }
-
-    /// Returns the text for screen readers about what has happened since the last one.
-    pub(super) fn news(&mut self) -> Option<String> {
-        let last_seen = self.screen.announced_up_to;
-        let Some(attacker) = self.attacker() else {
-            // The tour words a step's result itself, and it must not be heard twice.
-            let player = self.lesson();
-            return match player.filter(|player| tour::is_tour(player) && player.is_hands_on()) {
-                Some(player) => tour::feedback(player, self.simulation().world()),
-                None => announce::since(self.simulation(), last_seen),
-            };
-        };
-        let run = &mut self.session.run;
-        run.attacks.announcement(&run.branches, attacker, last_seen)
     }
 
     pub(super) fn attacks_panel(&self, extent: Extent) -> Option<Rc<Panel>> {
         let attacker = self.attacker()?;
         let panel = self.session.run.attacks.panel(attacker)?;
         let has_next = self.is_guided() && extent != Extent::NewestRow;
-        Some(Rc::new(Panel { extent, guide: has_next.then(|| self.guide()), ..panel }))
+        Some(Rc::new(Panel { extent, next: has_next.then(|| self.next_button()), ..panel }))
     }
 
-    fn guide(&self) -> Guide {
+    fn next_button(&self) -> Next {
         let (run, own) = (&self.session.run, self.session.own_run());
         let world = run.branches.live().history().tip().world();
-        let guide = match &run.attacks.plan {
+        let next = match &run.attacks.plan {
             Some(plan) => {
                 let is_held = self.clock.holds.is_held() && !plan.uses_tamper_panel();
-                Guide::during(plan, world, is_held || self.waits_for_play())
+                Next::during(plan, is_held || self.waits_for_play())
             }
-            None => Guide::of(&own.attacks.sequence, own.branches.live().history().tip(), world),
+            None => Next::of(&own.attacks.sequence, own.branches.live().history().tip(), world),
         };
-        guide.or_way_back(&run.branches)
+        next.or_way_back(&run.branches)
     }
 
     /// Builds the ending, while it takes the place of the bank's state in the sidebar.
@@ -218,14 +222,14 @@ impl Controller {
     }
 
     /// Whether *Next* leads through the run that is shown.
-    fn is_guided(&self) -> bool {
+    pub(super) fn is_guided(&self) -> bool {
         self.attacker().is_some()
             && matches!(self.session.run.kind, RunKind::Own | RunKind::Sandbox(_))
     }
 
     /// Returns the person whose attacks are listed. Returns `None` in a lesson and in Compare, which
     /// report on their faults themselves, and in an embed, which has no room.
-    fn attacker(&self) -> Option<Attacker> {
+    pub(super) fn attacker(&self) -> Option<Attacker> {
         match self.session.run.kind {
             _ if self.screen.display == Display::Embed => None,
             RunKind::Lesson(_) | RunKind::Compare(..) => None,

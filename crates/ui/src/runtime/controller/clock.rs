@@ -147,7 +147,7 @@ impl Controller {
         !self.session.run.playing && !self.is_scripts_turn()
     }
 
-    fn is_scripts_turn(&self) -> bool {
+    pub(super) fn is_scripts_turn(&self) -> bool {
         let turn = self.simulation().world().turn();
         self.lessons.scripted_runs > 0 || self.clock.scripted_turn == Some(turn)
     }

@@ -96,7 +96,10 @@ impl Controller {
             Command::Dock(command) => self.workspace_command(command),
             Command::Strip(command) => self.strip_command(command),
             Command::HearPromise(event) => self.screen.narrator.dismiss(event),
-            Command::ShowAlarm => self.screen.narrator.bring_back(),
+            Command::ShowAlarm => {
+                self.screen.shows_evidence = true;
+                self.screen.narrator.bring_back();
+            }
             Command::CheckLie(step) => self.screen.narrator.checked = step,
             Command::CloseReceipt => self.screen.narrator.receipt = None,
             Command::Dismiss(index) => self.dismiss_banner(index),
@@ -166,6 +169,7 @@ impl Controller {
             Command::Story(LessonCommand::Again) if self.session.run.kind.is_payments() => {
                 self.watch_payments();
             }
+            Command::Story(LessonCommand::Free) if self.is_guided() => self.leave_guide(),
             Command::Story(command) => self.lesson_command(command),
             Command::ShowText => self.show_text(),
             Command::EditLesson => self.edit_lesson(),

@@ -24,6 +24,7 @@
 //! when the simulation steps, never what happens in it.
 
 mod act;
+mod announcements;
 mod attacks;
 mod backup;
 mod clock;
@@ -31,6 +32,7 @@ mod commands;
 mod compare;
 mod course;
 mod frame;
+mod guide;
 mod hand_in;
 mod homework;
 mod lesson;
@@ -70,7 +72,7 @@ pub(crate) use platform::{Effect, Platform};
 pub(crate) use playback::FAST_FORWARD_WORK_MS;
 pub(crate) use reload::SavedScreen;
 pub(crate) use sidebar::{OpenPanel, Sidebar};
-pub(crate) use sidebar_style::{GuideState, SidebarStyle, TrackerRoom};
+pub(crate) use sidebar_style::{NextState, SidebarStyle, TrackerRoom};
 pub(crate) use update::Views;
 
 use super::session::{LoadTicket, Session};
@@ -110,7 +112,11 @@ impl Controller {
         platform.begin_crash_journal(session.run.branches.shown());
         let mut controller = Self {
             session,
-            screen: Screen { display, ..Screen::default() },
+            screen: Screen {
+                display,
+                has_met_guide: platform.storage_get(guide::MET_KEY).is_some(),
+                ..Screen::default()
+            },
             navigation: navigation::Navigation::default(),
             clock: clock::Clock::default(),
             lessons: lesson::LessonState::saved(&*platform),

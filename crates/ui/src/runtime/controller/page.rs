@@ -20,6 +20,7 @@ use crate::features::timeline::TimelineBar;
 use crate::features::timeline::clock_note::ClockNote;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
+use crate::model::pointer::Target;
 use crate::model::selection::UiState;
 use crate::model::standing::members;
 use crate::platform::address::{Display, Tool};
@@ -54,6 +55,8 @@ pub(crate) struct PageModel {
     pub members: usize,
     pub rules_off: usize,
     pub tracker: Rc<Tracker>,
+    /// The thing that the sidebar's sentence points at.
+    pub pointed: Option<Target>,
     /// *Your attacks*, while the sidebar shows it.
     pub attacks: Option<Rc<attacks::Panel>>,
     /// The title of the unsaved bank in which an attack is shown.
@@ -159,6 +162,7 @@ impl Controller {
             members: members(world).all().count(),
             rules_off: rules::missing(world.config().rules).count(),
             tracker: self.screen.follower.tracker(self.simulation()),
+            pointed: self.screen.pointed,
             sandbox: run.kind.sandbox().map(|sandbox| sandbox.title(world).into()),
             time: world.now(),
             announcement: self.screen.announcement.clone(),

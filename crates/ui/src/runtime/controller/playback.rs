@@ -93,8 +93,17 @@ impl Controller {
         let demand =
             script.demand(self.lesson(), self.simulation().world().now(), self.is_in_script());
         let mut pacer = std::mem::take(&mut self.session.run.pacer);
+        pacer.guide = self.reading();
+
+        // The frame ends with the guide's moment, so that the next sentence comes with its picture.
+        let from = self.simulation().world().now();
+        let ends_at = pacer.guide.and_then(|reading| reading.ends_at).filter(|at| from < *at);
+        let until = ends_at.map_or(until, |at| at.min(until));
         let deadline_ms = self.platform.clock_ms() + WORK_MS;
         pacer.play(&mut Frame { controller: self, until, deadline_ms, calls: 0 }, ms, demand);
+        if ends_at == Some(self.simulation().world().now()) {
+            self.screen.schedule.request_full_refresh();
+        }
         self.session.run.pacer = pacer;
         self.session.run.lag = LagMeter::default();
         self.platform.record_progress(self.tip());
@@ -160,7 +169,7 @@ impl Controller {
 /// One frame of playback at automatic speed.
 struct Frame<'a> {
     controller: &'a mut Controller,
-    /// The virtual time at which playback pauses.
+    /// The virtual time that the frame must not pass.
     until: Time,
     /// The end of the frame's work budget, on the browser's clock.
     deadline_ms: f64,

@@ -11,6 +11,7 @@ use crate::features::settings::draft::Draft;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::receipt;
 use crate::features::tracker::Follower;
+use crate::model::pointer::Target;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::{Selection, UiState};
 use crate::platform::address::Display;
@@ -33,6 +34,10 @@ pub(crate) struct Screen {
     pub(crate) notice: Option<Rc<str>>,
     pub(crate) narrator: Narrator,
     pub(super) backup: Backup,
+    /// The thing that the sidebar's sentence points at.
+    pub(super) pointed: Option<Target>,
+    /// The parts of the explanation that screen readers have heard last.
+    pub(super) heard: [String; 3],
     /// The payment that the tracker shows.
     pub(crate) follower: Follower,
     /// The workspace view that a lesson's step has opened.
@@ -45,6 +50,10 @@ pub(crate) struct Screen {
     pub(super) server_menu: Option<ServerMenu>,
     /// Whether the sidebar has the ending of *Your attacks*.
     pub(super) shows_ending: bool,
+    /// Whether the visitor has moved on from the guide's opening, in this visit or an earlier one.
+    pub(super) has_met_guide: bool,
+    /// Whether the visitor has asked for the alarm or the Tamper panel behind the guide.
+    pub(super) shows_evidence: bool,
     /// Whether the selected server has been attacked since it was selected.
     pub(super) has_attacked_selection: bool,
     pub(crate) is_printing: bool,

@@ -1,6 +1,7 @@
 //! Decides what the sidebar shows.
 
 use super::{Controller, PageModel};
+use crate::features::attacks::guide::GuidePage;
 use crate::features::attacks::{Ending, Extent};
 use crate::features::balances::ServerBalances;
 use crate::features::banks::BankList;
@@ -33,6 +34,8 @@ pub(crate) enum Sidebar {
     Compare(Rc<CompareView>),
     /// *Find a failure*.
     Search(Rc<search::View>),
+    /// The explanation of *Next*'s step.
+    Guide(Rc<GuidePage>),
     /// All results of *Next*'s sequence.
     Ending(Rc<Ending>),
     /// The page's [`Narration`].
@@ -59,7 +62,9 @@ impl Controller {
         page.sidebar = self.sidebar(page);
         let extent = match (&page.sidebar, &*page.narration) {
             (Sidebar::Narration, Narration::Bank(_)) => Some(Extent::List),
-            (Sidebar::Narration, Narration::Alarm(_)) => Some(Extent::CountOnly),
+            (Sidebar::Narration, Narration::Alarm(_)) | (Sidebar::Guide(_), _) => {
+                Some(Extent::CountOnly)
+            }
             // The check has a Next of its own.
             (Sidebar::Narration, Narration::SignatureCheck(_)) => None,
             _ if page.sandbox_line().is_some() => Some(Extent::CountOnly),
@@ -80,6 +85,10 @@ impl Controller {
 
         if self.backup_question().is_some() {
             return Sidebar::Narration;
+        }
+
+        if let Some(guide) = self.shown_guide() {
+            return Sidebar::Guide(Rc::new(guide));
         }
 
         // Next comes what the visitor has selected, unless the narration matters more.

@@ -14,7 +14,7 @@ pub(crate) struct SidebarStyle {
     /// A class for each part whose presence changes the others.
     pub parts: Vec<&'static str>,
     pub tracker: Option<TrackerRoom>,
-    pub guide: Option<GuideState>,
+    pub next: Option<NextState>,
     /// The classes of the page's root element that depend on the sidebar.
     pub page_classes: Vec<&'static str>,
 }
@@ -28,8 +28,9 @@ pub(crate) enum Mode {
     Bank,
     Compare,
     Ending,
-    /// An alarm, the Tamper panel or a selection, with the guide below it.
-    Guided,
+    Guide,
+    /// An alarm, the Tamper panel or a selection, with *Next* below it.
+    AboveNext,
     Inspector,
     Message,
     Settings,
@@ -47,7 +48,7 @@ pub(crate) enum TrackerRoom {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum GuideState {
+pub(crate) enum NextState {
     /// *Next* can be pressed.
     Offering,
     Playing,
@@ -59,8 +60,10 @@ impl SidebarStyle {
         let tone = narration.map(|narration| narration.frame().0.tone);
         let step = narration.and_then(Narration::step);
         let attacks = page.attacks.as_deref();
-        let guide = attacks.and_then(|attacks| attacks.guide.as_ref());
-        let is_brief = attacks.is_some_and(|attacks| attacks.extent != Extent::List);
+        let next = attacks.and_then(|attacks| attacks.next.as_ref());
+        let guide = if let Sidebar::Guide(guide) = &page.sidebar { Some(guide) } else { None };
+        let is_brief =
+            guide.is_none() && attacks.is_some_and(|attacks| attacks.extent != Extent::List);
         let is_ending = matches!(page.sidebar, Sidebar::Ending(_));
         let is_unfinished = |state| matches!(state, RowState::Current | RowState::Failed);
 
@@ -96,12 +99,16 @@ impl SidebarStyle {
         ];
 
         Self {
-            mode: if is_brief && guide.is_some() { Mode::Guided } else { Mode::of(page) },
+            mode: if is_brief && next.is_some() { Mode::AboveNext } else { Mode::of(page) },
             parts: chosen(parts),
-            tracker: narration.and_then(|narration| TrackerRoom::of(narration, page)),
-            guide: guide.map(|guide| match guide.offer {
-                Some(_) => GuideState::Offering,
-                None => GuideState::Playing,
+            tracker: match guide {
+                Some(guide) if guide.has_tracker => Some(TrackerRoom::OneRow),
+                Some(_) => Some(TrackerRoom::Hidden),
+                None => narration.and_then(|narration| TrackerRoom::of(narration, page)),
+            },
+            next: next.map(|next| match next.offer {
+                Some(_) => NextState::Offering,
+                None => NextState::Playing,
             }),
             page_classes: chosen(page_classes),
         }
@@ -115,6 +122,7 @@ impl Mode {
             (Sidebar::Narration, Narration::Lesson(_)) => Self::Lesson,
             (Sidebar::Narration | Sidebar::Branches(_), _) => Self::Notice,
             (Sidebar::Compare(_), _) => Self::Compare,
+            (Sidebar::Guide(_), _) => Self::Guide,
             (Sidebar::Ending(_), _) => Self::Ending,
             (Sidebar::Inspector { .. }, _) => Self::Inspector,
             (Sidebar::Message(_), _) => Self::Message,
@@ -131,7 +139,8 @@ impl Mode {
             Self::Bank => "bank",
             Self::Compare => "compare",
             Self::Ending => "ending",
-            Self::Guided => "guided",
+            Self::Guide => "guide",
+            Self::AboveNext => "above-next",
             Self::Inspector => "inspector",
             Self::Message => "message",
             Self::Settings => "settings",
@@ -175,8 +184,8 @@ impl TrackerRoom {
     }
 }
 
-impl GuideState {
-    /// Returns the value of `data-guide`.
+impl NextState {
+    /// Returns the value of `data-next`.
     pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Offering => "offering",

@@ -22,7 +22,8 @@ impl Controller {
         // The tour's bank grows from one server to five, but how it does is another lesson.
         let members =
             if self.tour_player().is_some() { MemberBlocks::Brief } else { MemberBlocks::Full };
-        let mut strip = Strip::build(&run.branches, state, self.screen.display, members)?;
+        let mut strip =
+            Strip::build(&run.branches, state, self.screen.display, members, self.screen.pointed)?;
         // The note predicts which branch will win, and a lesson may be asking just that.
         if self.is_asking() {
             strip.fork.iter_mut().for_each(|fork| fork.note.clear());

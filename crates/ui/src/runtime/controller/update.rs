@@ -7,7 +7,7 @@ use crate::features::narrator::Narration;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Views {
     Current,
-    /// A lesson's step has changed the open views or their highlights.
+    /// A sentence has changed the open views or the highlights.
     Outdated,
 }
 
@@ -20,10 +20,6 @@ impl Controller {
         self.follow_attacks();
         self.sync_tampering();
         self.sync_clock();
-        if let Some(text) = self.news() {
-            self.screen.announcement = text.into();
-        }
-        self.skip_announcements();
 
         // An attack's plan has acted by now, so the rest sees the moment that will be drawn.
         let run = &mut self.session.run;
@@ -38,24 +34,27 @@ impl Controller {
         }
         self.follow_comparison();
         self.follow_race();
+        self.announce_news();
         if self.follow_highlights() || has_other_views { Views::Outdated } else { Views::Current }
     }
 
-    /// Highlights what a lesson's text is about. Returns whether the spotlight has moved.
+    /// Highlights what the text of a lesson or of the guide is about. Returns whether that has changed.
     fn follow_highlights(&mut self) -> bool {
         let narration = self.lesson().map(|_| self.narration());
         let step = narration.as_ref().and_then(Narration::step);
+        let pointer = step.and_then(|step| step.tour.pointer.as_ref());
+        let pointed = match pointer {
+            Some(_) if self.screen.state.tampering.is_some() || self.is_looking_elsewhere() => None,
+            Some(pointer) => Some(pointer.target),
+            None => self.shown_guide().and_then(|page| Some(page.explanation.pointer?.target)),
+        };
+        let has_other_target = std::mem::replace(&mut self.screen.pointed, pointed) != pointed;
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.goal = narration.as_ref().and_then(|narration| narration.challenge()?.goal);
         emphasis.is_without_terms = step.is_some_and(|step| step.tour.hides_terms);
         // The diagram keeps its layout while an alarm or a notice replaces the lesson's text.
         emphasis.is_about_raft = self.session.run.kind.is_about_raft();
         let spotlight = step.map(|step| step.spotlight.clone()).unwrap_or_default();
-        std::mem::replace(&mut emphasis.lit, spotlight) != emphasis.lit
-    }
-
-    /// Keeps the events up to the moment that is shown from being announced to screen readers.
-    pub(super) fn skip_announcements(&mut self) {
-        self.screen.announced_up_to = self.simulation().trace().last_id();
+        std::mem::replace(&mut emphasis.lit, spotlight) != emphasis.lit || has_other_target
     }
 }

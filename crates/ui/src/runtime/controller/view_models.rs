@@ -147,6 +147,8 @@ impl Controller {
             offers_links: gestures.is_some_and(|gestures| gestures.cuts || gestures.restores),
             forbids_drag: gestures.is_some_and(|gestures| !gestures.drags),
             hides_spares: lesson.is_some_and(is_tour),
+            hides_verdicts: self.is_asking(),
+            pointed: self.screen.pointed,
         }
     }
 

@@ -20,7 +20,21 @@ pub(super) struct Props {
 #[component]
 pub(super) fn AttackList(Props { title, score, extent }: &Props) -> Html {
     let wants_all = use_state_eq(|| false);
-    let is_whole = *wants_all && *extent == Extent::List && score.rows.len() > 1;
+    // A new attack needs the room again.
+    use_effect_with((*extent, score.rows.len()), {
+        let wants_all = wants_all.setter();
+        move |(extent, _)| {
+            if *extent == Extent::CountOnly {
+                wants_all.set(false);
+            }
+        }
+    });
+    let is_whole = *wants_all
+        && match extent {
+            Extent::List => score.rows.len() > 1,
+            Extent::NewestRow => false,
+            Extent::CountOnly => true,
+        };
     let limit = match extent {
         _ if is_whole => score.rows.len(),
         Extent::List => NEWEST_MAX,
@@ -48,12 +62,19 @@ pub(super) fn AttackList(Props { title, score, extent }: &Props) -> Html {
     let label = if is_whole { "Fewer".to_owned() } else { format!("{hidden} more") };
     let onclick = move |_| wants_all.set(!is_whole);
     let tone = (!score.rows.is_empty()).then_some(style(score.outcome()).0);
+    if *extent == Extent::CountOnly && score.rows.is_empty() {
+        return Html::default();
+    }
     html! {
         <>
             <h2>
-                { *title }{ " " }
-                if is_whole || hidden > 0 {
+                if *extent == Extent::CountOnly {
+                    <button type="button" class="why" aria-expanded={is_whole.to_string()} {onclick}>{ *title }</button>
+                } else if is_whole || hidden > 0 {
+                    { *title }{ " " }
                     <button type="button" class="why" aria-expanded={is_whole.to_string()} {onclick}>{ label }</button>
+                } else {
+                    { *title }
                 }
                 { " " }<em class={classes!(tone)}>{ score.summary() }</em>
             </h2>

@@ -3,20 +3,24 @@
 
 mod list;
 
-use super::{Ending, Extent, Guide, Panel, SEQUENCE};
+use super::{Ending, Extent, Next, Panel};
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection;
 use crate::widgets::press::press;
 use list::{AttackList, row};
 use yew::prelude::*;
 
-pub(crate) fn region(panel: &Panel, send: &Callback<Command>) -> Html {
-    let Panel { title, score, guide, extent } = panel;
+/// Renders the region. *Next* says which step it is at, unless the guide `has_count`.
+pub(crate) fn region(panel: &Panel, has_count: bool, send: &Callback<Command>) -> Html {
+    let Panel { title, score, next, extent } = panel;
     let class = if *extent == Extent::List { "attacks is-list" } else { "attacks is-brief" };
+    let count = |next: &Next| {
+        html! { if let Some(step) = next.step.filter(|_| !has_count) { <span>{ step.count() }</span> } }
+    };
     html! {
         <section {class} aria-label={*title}>
             <AttackList title={*title} score={score.clone()} extent={*extent} />
-            { guide.as_ref().map(|guide| buttons("next-attack", what_to_watch(guide), next_button(guide, send), Html::default())).unwrap_or_default() }
+            { next.as_ref().map(|next| buttons("next-attack", next_button(next, send), count(next))).unwrap_or_default() }
         </section>
     }
 }
@@ -37,14 +41,14 @@ pub(crate) fn ending(ending: &Ending, send: &Callback<Command>) -> Html {
             <h1 class="headline">{ survived }{ " " }<span>{ lost }</span></h1>
             <ol>{ for rows.iter().map(row) }</ol>
             if let Some(note) = note { <p>{ note }</p> }
-            { buttons("ways-on", Html::default(), compare, others) }
+            { buttons("ways-on", compare, others) }
         </section>
     }
 }
 
 /// Renders the last row of both. *Next* and its successor are one element, which keeps the focus.
-fn buttons(class: &'static str, before: Html, main: Html, others: Html) -> Html {
-    html! { <div {class}><>{ before }</>{ main }<>{ others }</></div> }
+fn buttons(class: &'static str, main: Html, others: Html) -> Html {
+    html! { <div {class}>{ main }<>{ others }</></div> }
 }
 
 /// Renders the line that names a sandbox, with the way out of it.
@@ -57,26 +61,12 @@ pub(crate) fn sandbox(title: &str, send: &Callback<Command>) -> Html {
     }
 }
 
-fn what_to_watch(guide: &Guide) -> Html {
-    let bar = |step: usize| {
-        let class =
-            classes!((step < guide.done).then_some("done"), (step == guide.done).then_some("here"));
-        html! { <i {class}></i> }
-    };
+fn next_button(next: &Next, send: &Callback<Command>) -> Html {
+    let onclick = next.offer.as_ref().map(|(_, command)| press(send, command.clone()));
     html! {
-        <>
-            <p class="guide-count"><b>{ guide.count() }</b><span aria-hidden="true">{ for (0..SEQUENCE.len()).map(bar) }</span></p>
-            <p class="guide-watch" id="guide-watch">{ &guide.watch }</p>
-        </>
-    }
-}
-
-fn next_button(guide: &Guide, send: &Callback<Command>) -> Html {
-    let onclick = guide.offer.as_ref().map(|(_, command)| press(send, command.clone()));
-    html! {
-        <button type="button" aria-describedby="guide-watch" aria-disabled={onclick.is_none().then_some("true")} {onclick}>
+        <button type="button" aria-disabled={onclick.is_none().then_some("true")} {onclick}>
             { "Next" }
-            if let Some((label, _)) = &guide.offer {
+            if let Some((label, _)) = &next.offer {
                 { ": " }<b>{ label }</b>
             }
         </button>

@@ -1,6 +1,6 @@
 //! Renders the inside of a block's card. The strip and the Chain view supply the element around it.
 
-use crate::features::chain_strip::card::{BlockCard, CardState, Line};
+use crate::features::chain_strip::card::{BlockCard, CardPart, CardState, Line};
 use crate::features::chain_strip::hash::ShortHash;
 use crate::model::command::Command;
 use crate::model::queries::term_tint;
@@ -27,7 +27,13 @@ pub(crate) fn class(card: &BlockCard) -> Classes {
     let selected = card.is_selected.then_some("is-selected");
     let two_lines = (card.lines.len() > 1).then_some("has-two-lines");
     let twin = card.is_twin.then_some("is-twin");
-    classes!("block-card", term_tint(card.term), state, selected, two_lines, twin)
+    let pointed = match card.pointed {
+        Some(CardPart::Whole) => Some("is-pointed"),
+        Some(CardPart::Nonce) => Some("has-pointed-nonce"),
+        Some(CardPart::Parent) => Some("has-pointed-parent"),
+        Some(CardPart::Hash) | None => None,
+    };
+    classes!("block-card", term_tint(card.term), state, selected, two_lines, twin, pointed)
 }
 
 /// Renders the inside of a full card: its header, its lines and its hashes.
@@ -44,6 +50,7 @@ pub(crate) fn content(card: &BlockCard, send: &Callback<Command>) -> Html {
         html! { <span {class}><small>{ name }</small><code>{ value }</code></span> }
     };
     let is_mining = matches!(card.state, CardState::Mining(_));
+    let pointed = |part| (card.pointed == Some(part)).then_some("is-pointed");
     let misses = !card.hash.meets_difficulty;
     html! {
         <>
@@ -58,10 +65,10 @@ pub(crate) fn content(card: &BlockCard, send: &Callback<Command>) -> Html {
             <div class="block-lines">{ for card.lines.iter().map(|card_line| line(card_line, card.state, send)) }</div>
             <p class="block-foot">
                 if card.index > 0 {
-                    { field(classes!("parent"), "parent", hash(&card.parent)) }
+                    { field(classes!("parent", pointed(CardPart::Parent)), "parent", hash(&card.parent)) }
                 }
-                { field(classes!("nonce"), "nonce", thousands(card.nonce).into()) }
-                { field(classes!("hash", misses.then_some("misses")), "hash", hash(&card.hash)) }
+                { field(classes!("nonce", pointed(CardPart::Nonce)), "nonce", thousands(card.nonce).into()) }
+                { field(classes!("hash", misses.then_some("misses"), pointed(CardPart::Hash)), "hash", hash(&card.hash)) }
                 if is_mining {
                     { field(classes!("target"), "target", html! { <>{ for misses.then(|| Glyph::Unequal.view()) }<b>{ &card.target }</b></> }) }
                 }

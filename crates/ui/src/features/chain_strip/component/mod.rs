@@ -8,6 +8,7 @@ use super::columns::Column;
 use super::hash::requirement;
 use super::{ForkRow, Strip};
 use crate::model::command::Command;
+use crate::model::pointer::Target;
 use crate::model::queries::term_tint;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
@@ -59,6 +60,7 @@ fn StripView(props: &Props) -> Html {
     let (strip, send) = (&*props.strip, &props.send);
     let (layout, fork) = (strip.layout, strip.fork.as_ref());
     let [older, newer] = strip.chips();
+    let explains_nonce = matches!(strip.pointed, Some(Target::Nonce(_)));
     // In a narrow strip the chips are in the title, because the cards need the whole width.
     let in_row = |chip: &Option<_>| chip.is_some() && !layout.is_narrow;
     // CSS numbers a grid's columns from 1.
@@ -98,17 +100,19 @@ fn StripView(props: &Props) -> Html {
     html! {
         <section {class} aria-label="Blockchain" ~style={style}>
             <header ~style={title_style.unwrap_or_default()}>
-                <h2 class={classes!((layout.is_narrow && fork.is_some()).then_some("sr"))}>{ "Blockchain" }</h2>
+                <h2 class={classes!((layout.is_narrow && (fork.is_some() || explains_nonce)).then_some("sr"))}>{ "Blockchain" }</h2>
                 if let Some((servers, shown)) = &strip.copy {
                     { copy_choice(servers, *shown, send) }
                 } else if let Some(fork) = fork.filter(|_| layout.is_narrow) {
                     <p class="fork-caption">{ fork.caption }</p>
+                } else if layout.is_narrow && explains_nonce {
+                    <p class="difficulty">{ with_code(&difficulty(strip.difficulty)) }</p>
                 } else {
                     <p class="strip-hint">{ hint(strip) }</p>
                 }
                 if layout.is_narrow {
                     <span class="chips">{ chips.clone() }</span>
-                } else if fork.is_none() && (strip.copy.is_some() || strip.cards.iter().any(is_mining)) {
+                } else if fork.is_none() && (strip.copy.is_some() || explains_nonce || strip.cards.iter().any(is_mining)) {
                     <p class="difficulty">{ with_code(&difficulty(strip.difficulty)) }</p>
                 }
             </header>

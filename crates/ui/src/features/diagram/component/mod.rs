@@ -23,6 +23,7 @@ use crate::widgets::press::{on, press};
 use cards::ClientCard;
 use menu::Menu;
 use raftbank_bank::base::{Index, ServerId};
+use raftbank_sim::sim::ActionKind;
 use std::rc::Rc;
 use std::str::FromStr;
 use wasm_bindgen::prelude::*;
@@ -167,7 +168,13 @@ pub fn DiagramPane(props: &Props) -> Html {
             </section>
             <>{ for controls.remedies.iter().map(|(remedy, place)| html! {
                 <button type="button" key={remedy.server.number()} class="button again" ~style={position(place)} title={remedy.about.clone()}
-                    aria-label={format!("{} {}", remedy.verb, remedy.server)} onclick={press(send, Command::Act(remedy.action.clone()))}>{ remedy.verb }</button>
+                    aria-label={format!("{} {}", remedy.verb, remedy.server)} onclick={press(send, Command::Act(remedy.action.clone()))}>
+                    if controls.names_remedies && matches!(remedy.action.kind(), ActionKind::Restart { .. }) {
+                        { Icon::Restart.view() }{ remedy.server.to_string() }
+                    } else {
+                        { remedy.verb }
+                    }
+                </button>
             }) }</>
             <>{ for controls.link_buttons.iter().map(|link| {
                 let select = Command::Select(Some(Selection::link(link.ends.0, link.ends.1)));

@@ -152,7 +152,8 @@ impl Painter {
             let class = draw::server_class_in(diagram, position);
             cached.begin(document, &layers.servers, &mark.id.to_string(), position == 0);
             cached.describe(diagram.description(position));
-            let inside = draw::server(mark, spot.up, Dial::Still, sizes) + tooltip;
+            let drawn = draw::server(mark, spot.up, Dial::Still, sizes);
+            let inside = diagram.with_pointer(drawn, position, spot.up) + tooltip;
             cached.write(class, mark.name(), inside, spot.at);
         }
     }

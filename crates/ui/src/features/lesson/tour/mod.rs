@@ -11,6 +11,7 @@
 //! Two steps also pause at [`stops`]. Those have no step numbers, which links and saved progress name.
 
 mod evidence;
+mod pointers;
 mod preparation;
 mod progress;
 mod slides;
@@ -136,6 +137,7 @@ pub(super) fn narration(
     page.tour = TourGuidance {
         feedback,
         prompt,
+        pointer: pointers::of(task, progress, simulation),
         has_tracker: !matches!(task, Task::Crash | Task::Election | Task::Forge),
         hides_terms: task < Task::Election,
         hides_hashes: task == Task::PayOnOneServer && !has_request,

@@ -79,7 +79,9 @@ pub(super) fn report(actions: &[Stamped]) -> Option<String> {
             ActionKind::Repair { server } => ("repaired", Some(server)),
             ActionKind::Isolate { server } => ("cut off", Some(server)),
             ActionKind::Heal => ("healed the network", None),
-            ActionKind::Members { .. } => ("made all five servers members", None),
+            ActionKind::Members { .. } => {
+                ("added the other four servers, in blocks without payments", None)
+            }
             _ => ("reset the settings", None),
         };
         match descriptions.iter_mut().find(|(earlier, _)| *earlier == description) {

@@ -142,7 +142,7 @@ impl TourProgress {
 
         // If time alone will bring no result, the step asks for its task again. Otherwise it would
         // stop at each of a minority's endless elections.
-        let was_refused = previous == Some(StopKind::Mining) && !is_waiting(world);
+        let was_refused = matches!(previous, Some(StopKind::Mining(_))) && !is_waiting(world);
         if self.result.is_none() && (was_refused || task.obstacle(world, None).is_some()) {
             self.stop = None;
             return false;

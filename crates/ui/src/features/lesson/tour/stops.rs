@@ -8,7 +8,7 @@ use super::evidence::is_waiting;
 use super::task::Task;
 use crate::model::queries::{members, voters_up, votes_needed};
 use crate::text::prose::{block, number};
-use raftbank_bank::base::{Endpoint, Map, ServerId, Set, Term};
+use raftbank_bank::base::{Endpoint, Index, Map, ServerId, Set, Term};
 use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::Message;
 use raftbank_sim::sim::Simulation;
@@ -23,7 +23,8 @@ pub(super) struct Stop {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StopKind {
-    Mining,
+    /// The block at this index is being mined.
+    Mining(Index),
     /// The first server has asked for votes in this term.
     Timeout(Term),
     /// The votes that decide this term are cast, and the last of them is still in flight.
@@ -66,7 +67,7 @@ impl Stop {
 impl StopKind {
     pub(super) fn title(self) -> &'static str {
         match self {
-            Self::Mining => "mining",
+            Self::Mining(_) => "mining",
             Self::Timeout(_) => "the timeout",
             Self::Votes(_) => "the votes",
             Self::Majority => "the majority",
@@ -76,7 +77,7 @@ impl StopKind {
     /// Returns the text that takes the place of the step's own.
     pub(super) fn rule(self) -> &'static str {
         match self {
-            Self::Mining => {
+            Self::Mining(_) => {
                 "To mine a block, a server tries numbers, called *nonces*, until the block’s \
                  fingerprint, its *hash*, starts with enough zeros."
             }
@@ -99,7 +100,7 @@ impl StopKind {
     fn open_term(self) -> Option<Term> {
         match self {
             Self::Timeout(term) | Self::Votes(term) => Some(term),
-            Self::Mining | Self::Majority => None,
+            Self::Mining(_) | Self::Majority => None,
         }
     }
 }
@@ -122,7 +123,7 @@ fn mining(miner: ServerId, simulation: &Simulation) -> Option<Stop> {
     let is_awaited = is_waiting(world) && !mining.candidate().body().transactions.is_empty();
     let report =
         format!("{miner} began to mine {}, counting up from nonce 0.", block(mining.height()));
-    is_awaited.then_some(Stop { kind: StopKind::Mining, report })
+    is_awaited.then_some(Stop { kind: StopKind::Mining(mining.height()), report })
 }
 
 /// Stops at the first vote request of a term, unless a leader has asked for that election.

@@ -204,7 +204,7 @@ fn the_steps_say_how_they_were_set_up_and_what_happened() {
         "Alice paid Bob 10 in block 2. Nonce 3,591 gave it the hash 00022d…",
         "",
         "S1 went down, and the bank stopped.",
-        "The tour restarted S1 and made all five servers members.",
+        "The tour restarted S1 and added the other four servers, in blocks without payments.",
         "Alice paid Bob 10 in block 6.",
         "",
         "Alice paid Bob 10 in block 7, with two servers down.",

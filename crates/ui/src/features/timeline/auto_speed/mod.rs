@@ -32,6 +32,7 @@ mod speeds;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub(crate) use reading::{Reading, next_change};
 pub(super) use situation::progress;
 pub(crate) use speeds::Speeds;
 
@@ -112,6 +113,8 @@ pub(crate) struct Pacer {
     labels: Labels,
     steps: Steps,
     headline: HeadlineTime,
+    /// The guide's sentence, while that takes the headline's place.
+    pub guide: Option<Reading>,
     /// The number of actions, and the value of [`progress`], when they were last seen.
     actions: usize,
     progress: u64,
@@ -202,7 +205,7 @@ impl Pacer {
             _ => speed.min(self.reading_speed(&situation, shown.is_some(), haste)),
         };
         Choice {
-            speed,
+            speed: speed * self.guide.map_or(1.0, Reading::haste),
             is_showing: shown.is_some(),
             is_waiting: situation.is_waiting() || demand == Demand::Clock,
             is_voting: situation.is_voting(),
@@ -217,7 +220,10 @@ impl Pacer {
         // speed.
         let is_idle = !is_showing && !situation.is_waiting() && self.speed <= 2.0 * speeds.idle;
         self.labels.expire(world, is_idle);
-        let headline = self.headline.speed_limit(world, situation, self.played_ms);
+        let headline = match self.guide {
+            Some(reading) => reading.speed_limit(world),
+            None => self.headline.speed_limit(world, situation, self.played_ms),
+        };
         // Under load there is always another message.
         if world.load().is_on() {
             return headline;

@@ -25,6 +25,9 @@ const STEP_MS: f64 = 1_000.0;
 /// The real time for which a headline stays.
 const HEADLINE_MS: f64 = 4_000.0;
 
+/// The factor on the speed for the rest of a moment whose sentence has been read.
+const READ_HASTE: f64 = 1.8;
+
 /// The number of steps for which a copy of the world is run ahead, to see when the headline changes.
 const STEPS_AHEAD_MAX: usize = 600;
 
@@ -133,7 +136,7 @@ impl HeadlineTime {
         let has_acted =
             std::mem::replace(&mut self.actions, world.actions().len()) != world.actions().len();
         if (is_new || has_acted) && left_ms > 0.0 {
-            self.changes_at = next_change(world, &situation.headline);
+            self.changes_at = next_change(world, |later| Headline::of(later) != situation.headline);
         }
         let Some(at) = self.changes_at.filter(|at| left_ms > 0.0 && *at > world.now()) else {
             return f64::INFINITY;
@@ -147,10 +150,34 @@ impl HeadlineTime {
     }
 }
 
-/// Returns the time at which the headline changes if nobody acts, unless that is far off.
-fn next_change(world: &World, headline: &Headline) -> Option<Time> {
+/// A sentence of the guide, which has the headline's place.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Reading {
+    /// The time at which the sentence will give way, if that is known.
+    pub ends_at: Option<Time>,
+    /// The real time that its reader still needs.
+    pub left_ms: f64,
+}
+
+impl Reading {
+    /// Returns the factor by which a moment is hurried once its sentence has been read.
+    pub(super) fn haste(self) -> f64 {
+        if self.ends_at.is_some() && self.left_ms <= 0.0 { READ_HASTE } else { 1.0 }
+    }
+
+    /// Spreads the rest of the sentence's moment evenly over that time, so that the picture keeps moving.
+    pub(super) fn speed_limit(self, world: &World) -> f64 {
+        match self.ends_at.filter(|at| self.left_ms > 0.0 && *at > world.now()) {
+            Some(at) => at.since(world.now()).0 as f64 / self.left_ms,
+            None => f64::INFINITY,
+        }
+    }
+}
+
+/// Returns the time at which the world first `has_changed` if nobody acts, unless that is far off.
+pub(crate) fn next_change(world: &World, has_changed: impl Fn(&World) -> bool) -> Option<Time> {
     let mut copy = world.clone();
     let mut steps =
-        (0..STEPS_AHEAD_MAX).map_while(|_| copy.step().then(|| (copy.now(), Headline::of(&copy))));
-    steps.find(|(_, later)| later != headline).map(|(at, _)| at)
+        (0..STEPS_AHEAD_MAX).map_while(|_| copy.step().then(|| (copy.now(), has_changed(&copy))));
+    steps.find(|(_, has_changed)| *has_changed).map(|(at, _)| at)
 }

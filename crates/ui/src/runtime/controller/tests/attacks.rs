@@ -1,6 +1,7 @@
 //! Tests of the sequence that *Next* leads through, and of who has the sidebar.
 
 use super::browser::act;
+use super::guide::first_visit;
 use super::tab::{Tab, signed};
 use crate::features::attacks::Finding;
 use crate::features::attacks::SEQUENCE;
@@ -17,10 +18,6 @@ const PRESSES: u32 = SEQUENCE.len() as u32 + 1;
 
 const VERDICT: [&str; 2] = ["The bank survived five attacks.", "Only the sixth lost money."];
 
-fn first_visit(seed: u64) -> Tab {
-    Tab::open(Config { rules: signed(5).rules, ..Config::default() }, seed)
-}
-
 fn alices_balance(tab: &Tab) -> u64 {
     tab.controller.simulation().checkers().committed().balances()[0].1
 }
@@ -29,18 +26,12 @@ fn alices_balance(tab: &Tab) -> u64 {
 fn next_alone_shows_everything_in_three_minutes_at_auto_speed() {
     let sights: [&[&str]; 9] = [
         &["status: \"paid\""],
-        &[
-            "Lost or ignored",
-            "asks for votes",
-            "won a majority",
-            "Sent again",
-            "Bob was paid once.",
-        ],
-        &["The chain forked."],
-        &["Watch the dashed block", "The leader replaced block"],
-        &["The bank has stopped", "3 payments were recovered"],
-        &["An unsaved copy", "changed 10 to 50", "lost its zeros", "refuses to start"],
-        &["An unsaved copy", "to run for leader", "A lie is proved"],
+        &["Lost or ignored", "starts an election", "Sent again", "Bob was paid once."],
+        &["cannot commit it", "The chain forked."],
+        &["two versions of block", "The leader replaced block"],
+        &["The power is off", "3 payments were recovered"],
+        &["An unsaved copy", "changes 10 to 50", "refuses to start"],
+        &["An unsaved copy", "to run for leader", "its signatures contradict"],
         &["Waiting for the reply", "charged twice"],
         &["Waiting for the reply", "asked again and paid once"],
     ];

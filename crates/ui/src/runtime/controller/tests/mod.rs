@@ -6,6 +6,7 @@ mod catalogue;
 mod challenges;
 mod compare;
 mod demonstration;
+mod guide;
 mod homework;
 mod interruption;
 mod lessons;

@@ -53,8 +53,8 @@ impl View {
             view.offer("Back to your bank", Command::Return);
         }
         view.read_sidebar(&page);
-        if let Some(guide) = page.attacks.as_ref().and_then(|panel| panel.guide.as_ref()) {
-            let (label, command) = guide.offer.clone().unzip();
+        if let Some(next) = page.attacks.as_ref().and_then(|panel| panel.next.as_ref()) {
+            let (label, command) = next.offer.clone().unzip();
             view.offer(&format!("Next {}", label.unwrap_or_default()), command);
         }
         view
@@ -88,6 +88,14 @@ impl View {
             Sidebar::Search(view) => {
                 self.offer_all(&view.footer.ways);
                 self.offer("Close", Command::Search(SearchCommand::Close));
+            }
+            Sidebar::Guide(guide) => {
+                self.has_tracker = guide.has_tracker;
+                self.offer("Hide the guide", Command::Story(LessonCommand::Free));
+                guide.link.iter().for_each(|link| self.offer(&link.name, link.command.clone()));
+                if let (Narration::Bank(bank), None) = (&*page.narration, &page.sandbox) {
+                    self.offer_all(&bank.footer.ways);
+                }
             }
             Sidebar::Ending(_) => self.offer("Keep playing", Command::Select(None)),
             Sidebar::Narration => self.read_narration(page),

@@ -1,10 +1,15 @@
 //! Tests of lessons on a projector, driven by the key that goes on.
 
 use super::browser::Browser;
+use super::browser::act;
+use crate::features::diagram::{ClusterDiagram, Tone};
 use crate::model::command::{Command, LessonCommand};
+use crate::model::queries::Condition;
+use crate::model::shortcuts::{self, Focus, GROUPS, Press};
 use crate::platform::address::Display;
 use crate::runtime::controller::Controller;
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_engine::scenario::library::{LIBRARY, TOUR};
+use test_effort::effort;
 
 /// Lets a slide play, and returns its caption and result once it has stayed at rest for a while.
 fn resting_slide(controller: &mut Controller) -> String {
@@ -47,4 +52,102 @@ fn each_slide_of_the_tour_rests_on_its_result_in_one_run() {
 
     controller.send(Command::Story(LessonCommand::Back));
     assert_eq!(resting_slide(&mut controller), expected[7]);
+}
+
+/// Opens the question "Who steps down?", which has three options.
+fn question() -> Controller {
+    let mut controller = Browser::default().open(Display::Lecture);
+    controller.open_lesson("terms", 2);
+    controller
+}
+
+/// Presses a key, as the page's listener does.
+fn press_key(controller: &mut Controller, key: &str) {
+    let press = Press { key, ctrl: false, alt: false, meta: false, held: false };
+    let shortcut = shortcuts::find(press, Focus::Nothing, true);
+    let shortcut = shortcut.map(|(shortcut, server)| Command::Press(shortcut, server));
+    if let Some(command) = controller.answer_for(press).or(shortcut) {
+        controller.send(command);
+    }
+}
+
+#[test]
+fn an_options_letter_chooses_it_once() {
+    for (key, option) in [("a", 0), ("b", 1), ("c", 2), ("C", 2)] {
+        let mut controller = question();
+        press_key(&mut controller, key);
+        controller.watch();
+        for later in ["a", "b", "c"] {
+            press_key(&mut controller, later);
+        }
+        assert_eq!(controller.player().chosen(), Some(option));
+        assert!(controller.step().explanation.is_some());
+    }
+}
+
+#[test]
+fn no_other_key_takes_a_question_away() {
+    let presenting =
+        ["a", "b", "c", " ", "k", "ArrowRight", "ArrowLeft", "PageDown", "PageUp", "Escape"];
+    let mut controller = question();
+    let (slide, turn) = (controller.step(), controller.simulation().world().turn());
+    let keys = GROUPS.iter().flat_map(|group| group.rows).flat_map(|row| row.keys).chain(&["d"]);
+    for key in keys.filter(|key| !presenting.contains(key)) {
+        press_key(&mut controller, key);
+        controller.frame(50.0);
+        assert_eq!(
+            (&controller.step(), controller.simulation().world().turn()),
+            (&slide, turn),
+            "{key}"
+        );
+        assert_eq!(controller.screen.state.look.selection, None, "{key}");
+    }
+}
+
+#[test]
+fn after_an_action_the_remote_leads_back_to_the_slide() {
+    let mut controller = Browser::default().open(Display::Lecture);
+    controller.open_lesson("terms", 1);
+    let slide = controller.step();
+    controller.send(act("crash S3"));
+    assert!(controller.player().is_away());
+    press_key(&mut controller, "PageUp");
+    controller.watch();
+    assert_eq!(controller.step(), slide);
+}
+
+#[test]
+fn the_picture_of_a_question_passes_no_verdict() {
+    let mut questions = 0;
+    for entry in LIBRARY.iter().filter(|entry| effort(entry.name == "terms", true)) {
+        let mut controller = Browser::default().open(Display::Lecture);
+        controller.open_lesson(entry.name, 0);
+        let steps =
+            controller.player().prepared().steps().map(|shown| shown.step.question.is_some());
+        let asking: Vec<usize> =
+            steps.enumerate().filter_map(|(step, asks)| asks.then_some(step)).collect();
+        for step in asking {
+            controller.open_lesson(entry.name, step);
+            let (view_state, emphasis) =
+                (controller.diagram_view_state(), &controller.screen.state.emphasis);
+            let diagram = ClusterDiagram::on_page(
+                controller.simulation(),
+                &view_state,
+                emphasis,
+                controller.page_context(),
+                None,
+            );
+            let leaders =
+                diagram.servers.iter().filter(|server| server.condition == Condition::Leader);
+            let mut captions = leaders.filter_map(|server| server.caption.as_ref());
+            assert!(
+                captions.all(|caption| caption.tone != Tone::Open || caption.words == "paused"),
+                "{}",
+                entry.name
+            );
+            assert_eq!(diagram.tinted, [0; 0], "{}", entry.name);
+            questions += 1;
+        }
+    }
+    assert!(questions > 0);
 }

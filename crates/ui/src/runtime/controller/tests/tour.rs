@@ -1,6 +1,7 @@
 //! Tests of the tour's stops, and of what it leaves out of the picture.
 
 use super::browser::{act, open};
+use super::guide::is_ringed_on_a_phone;
 use crate::features::chain_strip::card::CardState;
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::labels::Topic;
@@ -8,6 +9,7 @@ use crate::model::queries::{leader, running};
 use crate::runtime::controller::Controller;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_engine::scenario::library::{self, TOUR};
+use raftbank_engine::scenario::prose;
 use raftbank_raft::Role;
 use raftbank_sim::sim::Action;
 use test_effort::effort;
@@ -226,4 +228,30 @@ fn blocks_about_membership_are_slim_and_say_only_that_they_have_no_payments() {
     assert_eq!(slim.count(), 2);
     assert!(strip.cards.iter().all(|card| !card.name().contains("S5")));
     assert!(strip.cards.iter().all(|card| !card.name().contains("Member")));
+}
+
+#[test]
+fn every_step_and_stop_points_at_something_that_a_phone_shows() {
+    let check = |controller: &mut Controller| {
+        controller.refresh();
+        let step = controller.step();
+        let pointer = step.tour.pointer.expect("it points");
+        assert!(pointer.split(&step.headline).is_some(), "{pointer:?}");
+        assert!(is_ringed_on_a_phone(controller), "{pointer:?}");
+        assert!(controller.screen.announcement.starts_with(&prose::plain(&step.headline)));
+    };
+    (0..8).for_each(|step| check(&mut tour_at(step)));
+
+    let mut controller = tour_at(0);
+    controller.send(act("Alice: transfer Bob 10"));
+    next_stop(&mut controller);
+    check(&mut controller);
+
+    let mut controller = at_timeout(0);
+    check(&mut controller);
+    while controller.step().title.text != MAJORITY {
+        controller.send(NEXT);
+        next_stop(&mut controller);
+        check(&mut controller);
+    }
 }

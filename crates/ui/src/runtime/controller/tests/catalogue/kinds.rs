@@ -13,10 +13,11 @@ const MODULES: &[&str] = &[
     "attacks/definition.rs",
     "attacks/lost_reply.rs",
     "attacks/finding.rs",
-    "attacks/guide.rs",
+    "attacks/guide/results.rs",
+    "attacks/guide/script.rs",
     "attacks/harm.rs",
     "attacks/judge.rs",
-    "attacks/watch.rs",
+    "attacks/offer.rs",
     "attacks/reload.rs",
     "attacks/score.rs",
     "balances/mod.rs",
@@ -85,9 +86,9 @@ fn wordings(source: &str) -> Vec<String> {
     literals.map(|pair| normalized(&pair[1].replace("\\u{a0}", " "))).filter(has_words).collect()
 }
 
-/// Undoes what capitalizing and typesetting do to a wording.
+/// Undoes what capitalizing, typesetting and pointing do to a wording.
 fn normalized(text: &str) -> String {
-    text.to_lowercase().replace('’', "'")
+    text.to_lowercase().replace('’', "'").replace(['[', ']'], "")
 }
 
 /// Iterates over the text between a wording's placeholders.

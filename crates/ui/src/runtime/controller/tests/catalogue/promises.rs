@@ -64,7 +64,9 @@ fn offers(tab: &Tab) -> Vec<String> {
     let labels = tab.view().buttons.into_iter().map(|button| button.label);
     labels
         .filter(|label| {
-            !["Next", "Close", "Leave", "Keep", "Undo"].iter().any(|word| label.starts_with(word))
+            !["Next", "Hide", "Close", "Leave", "Keep", "Undo"]
+                .iter()
+                .any(|word| label.starts_with(word))
         })
         .collect()
 }

@@ -1,12 +1,14 @@
 //! Writes down what a page says, a line for each of its parts.
 
 use super::super::tab::Tab;
-use crate::features::attacks::Row;
+use crate::features::attacks::guide::Explanation;
+use crate::features::attacks::{Kind, Row};
 use crate::features::balances::{Balance, ClientBalances, ServerBalances};
 use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::client_card::CardText;
 use crate::features::narrator::Narration;
 use crate::features::sidebar::Suggestion;
+use crate::features::tracker::Tracker;
 use crate::model::queries::rules;
 use crate::model::selection::{Pane, ViewState};
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
@@ -26,6 +28,17 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
                 panel.notes.join(" ")
             ));
         }
+        Sidebar::Guide(guide) => {
+            let Explanation { headline, reason, pointer } = &guide.explanation;
+            lines.push(format!("guide: {}. {headline} {reason}", guide.count));
+            lines.extend(
+                pointer
+                    .iter()
+                    .map(|pointer| format!("“{}” points at {:?}", pointer.words, pointer.target)),
+            );
+            lines.extend(guide.link.iter().map(|link| format!("offer: {}", offer(link))));
+            lines.extend(guide.has_tracker.then(|| tracker(&page.tracker)));
+        }
         Sidebar::Ending(ending) => {
             lines.push(format!("ending: {}", ending.headline.join(" ")));
             lines.extend(ending.rows.iter().map(attack).chain(ending.note.clone()));
@@ -35,10 +48,13 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
     if let Some(panel) = &page.attacks {
         lines.push(format!("{}: {}", panel.title, panel.score.summary()));
         lines.extend(panel.score.rows.iter().map(attack));
-        if let Some(guide) = &panel.guide {
+        if let Some(next) = &panel.next {
             let label =
-                guide.offer.as_ref().map_or("disabled while this step plays", |(label, _)| label);
-            lines.push(format!("guide: {}. {} [Next: {label}]", guide.count(), guide.watch));
+                next.offer.as_ref().map_or("disabled while this step plays", |(label, _)| label);
+            lines.push(format!(
+                "{} [Next: {label}]",
+                next.step.map(Kind::count).unwrap_or_default()
+            ));
         }
     }
     lines.extend(page.notice.iter().map(|notice| format!("notice: {notice}")));
@@ -85,19 +101,16 @@ fn narration(page: &PageModel, lines: &mut Vec<String>) {
         let buttons: Vec<_> = footer.ways.iter().map(|button| &button.name).collect();
         lines.push(format!("footer: {} {buttons:?}", footer.says));
     }
-    if page.narration.has_tracker() {
-        let tracker = &page.tracker;
-        let rows: Vec<_> = tracker
-            .rows
-            .iter()
-            .map(|row| format!("{:?}: {}", row.state, with_note(&row.text, &row.note)))
-            .collect();
-        lines.push(format!(
-            "tracker: {} | {}",
-            with_note(&tracker.title, tracker.status),
-            rows.join(" | ")
-        ));
-    }
+    lines.extend(page.narration.has_tracker().then(|| tracker(&page.tracker)));
+}
+
+fn tracker(tracker: &Tracker) -> String {
+    let rows: Vec<_> = tracker
+        .rows
+        .iter()
+        .map(|row| format!("{:?}: {}", row.state, with_note(&row.text, &row.note)))
+        .collect();
+    format!("tracker: {} | {}", with_note(&tracker.title, tracker.status), rows.join(" | "))
 }
 
 /// Adds the captions and the cards, as a laptop has them.

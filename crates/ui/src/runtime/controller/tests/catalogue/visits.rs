@@ -31,6 +31,7 @@ pub(super) const fn visit(servers: u8, moves: &'static str) -> Visit {
 pub(super) const VISITS: &[Visit] = &[
     visit(5, "follow Next; press Keep playing"),
     visit(1, "follow Next"),
+    visit(3, "follow 4 steps; partition $1 | $L $2; wait 1000; follow 1 step"),
     visit(5, "crash $L; Alice: transfer Bob 10 via $L; wait 100; nudge $1; wait 380"),
     visit(5, "press Partition; Alice: transfer Bob 10 via $L; wait 2500; partition $L | $1 | $2 $3 | $4"),
     visit(3, "partition $L | $1 $2; wait 1500; partition $L | $1 | $2; wait 500; partition $L $1 | $2; wait 1500"),
@@ -163,6 +164,11 @@ pub(super) fn make(tab: &mut Tab, text: &str, inspect: &mut dyn FnMut(&Tab)) {
         }
         ["follow", "Next"] => {
             while tab.ending().is_none() {
+                make(tab, "follow 1 step", inspect);
+            }
+        }
+        ["follow", steps, _] => {
+            for _ in 0..steps.parse().unwrap() {
                 tab.press("Next");
                 inspect(tab);
                 while tab.controller.session.run.attacks.is_preparing() {

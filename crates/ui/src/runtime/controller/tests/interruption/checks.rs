@@ -68,6 +68,11 @@ pub(super) fn response(tab: &Tab, command: &Command, before: &View, after: &View
     if before == after && !after.sidebar.contains("is_reminder: true") {
         return Err(format!("{command:?} shows nothing"));
     }
+    if matches!(command, Command::Act(_))
+        && matches!(tab.controller.page().sidebar, Sidebar::Guide(_))
+    {
+        return Err("the guide keeps the headline after an action by hand".to_owned());
+    }
     // A lesson and Compare report on a payment in their own way.
     let run = &tab.controller.session.run;
     let is_free = !matches!(run.kind, RunKind::Lesson(_) | RunKind::Compare(..));
@@ -91,6 +96,16 @@ const CLAIMS: [Claim; 6] = [
 ];
 
 pub(super) fn sentences(tab: &Tab, view: &View) -> Checked {
+    // A ring is drawn only while the sentence that points is in view.
+    let page = tab.controller.page();
+    let pointer = match &page.sidebar {
+        Sidebar::Guide(guide) => guide.explanation.pointer.as_ref(),
+        Sidebar::Narration => page.narration.step().and_then(|step| step.tour.pointer.as_ref()),
+        _ => None,
+    };
+    if page.pointed.is_some() && page.pointed != pointer.map(|pointer| pointer.target) {
+        return Err(format!("{:?} is ringed, and the sentence has {pointer:?}", page.pointed));
+    }
     match CLAIMS.iter().find(|(words, is_true)| view.sidebar.contains(words) && !is_true(tab)) {
         Some((words, _)) => Err(format!("the sidebar says “{words}”, which is false")),
         None => Ok(()),

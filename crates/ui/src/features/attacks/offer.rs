@@ -1,28 +1,26 @@
-//! The guide: the count of steps, a sentence on what to watch, and the button *Next*.
+//! The button *Next*.
 
 use super::plan::remedies;
-use super::{Kind, Plan, SEQUENCE, Sandbox, Sequence, watch};
+use super::{Kind, Plan, SEQUENCE, Sandbox, Sequence};
 use crate::model::command::{Command, Travel};
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Simulation, World};
 use raftbank_text::capitalize;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Guide {
-    /// The number of steps before the one that is offered or under way.
-    pub done: usize,
-    /// Empty if there is nothing to watch.
-    pub watch: String,
+pub(crate) struct Next {
+    /// The step that is offered or under way. `None` after the last one.
+    pub step: Option<Kind>,
     /// The words after "Next", and their command. `None` while a step is under way.
     pub offer: Option<(String, Command)>,
 }
 
-impl Guide {
+impl Next {
     /// Offers the next part of the sequence, and names what that first does to the `own` bank.
     pub(crate) fn of(sequence: &Sequence, own: &Simulation, shown: &World) -> Self {
         let Some(kind) = sequence.next(own, shown) else {
             let offer = Some(("See all results".to_owned(), Command::NextAttack));
-            return Self { done: SEQUENCE.len(), watch: String::new(), offer };
+            return Self { step: None, offer };
         };
         let attack = (kind.definition().offer)(own.world());
         let sandbox = Sandbox::needed(kind, own, sequence);
@@ -33,16 +31,12 @@ impl Guide {
             [Action::Restart { server }] => format!("Restart {server}, then {attack}"),
             _ => format!("End the faults, then {attack}"),
         };
-        Self {
-            done: position(kind),
-            watch: (kind.definition().preview)(shown),
-            offer: Some((label, Command::NextAttack)),
-        }
+        Self { step: Some(kind), offer: Some((label, Command::NextAttack)) }
     }
 
-    pub(crate) fn during(plan: &Plan, world: &World, is_paused: bool) -> Self {
+    pub(crate) fn during(plan: &Plan, is_paused: bool) -> Self {
         let offer = is_paused.then(|| ("Continue".to_owned(), Command::Play(true)));
-        Self { done: position(plan.kind), watch: watch::during(plan, world), offer }
+        Self { step: Some(plan.kind), offer }
     }
 
     /// Offers the way back instead, if the past or another branch is shown. No attack is made there.
@@ -55,14 +49,17 @@ impl Guide {
         } else {
             return self;
         };
-        Self { watch: String::new(), offer: Some((label, Command::Travel(travel))), ..self }
-    }
-
-    pub(crate) fn count(&self) -> String {
-        format!("Step {} of {}", (self.done + 1).min(SEQUENCE.len()), SEQUENCE.len())
+        Self { offer: Some((label, Command::Travel(travel))), ..self }
     }
 }
 
-fn position(kind: Kind) -> usize {
-    SEQUENCE.iter().take_while(|part| **part != kind).count()
+impl Kind {
+    /// Returns its place in the sequence, from 1.
+    pub(super) fn number(self) -> usize {
+        1 + SEQUENCE.iter().take_while(|part| **part != self).count()
+    }
+
+    pub(crate) fn count(self) -> String {
+        format!("Step {} of {}", self.number(), SEQUENCE.len())
+    }
 }

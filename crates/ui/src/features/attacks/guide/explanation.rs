@@ -1,0 +1,45 @@
+//! A headline with its reason, and the time that it takes to read them.
+
+use crate::model::pointer::{Pointer, Target};
+
+/// The real time in which a reader notices a new sentence, and finds what it points at.
+const GLANCE_MS: f64 = 1_000.0;
+
+/// The real time for a word: 240 words a minute.
+const WORD_MS: f64 = 250.0;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Explanation {
+    /// What is happening, or has happened.
+    pub headline: String,
+    /// Why it is so.
+    pub reason: String,
+    /// Its words are in the headline, or else in the reason.
+    pub pointer: Option<Pointer>,
+}
+
+impl Explanation {
+    /// Builds an explanation whose words in `[brackets]` point at a target.
+    pub(super) fn pointing(target: Target, headline: &str, reason: &str) -> Self {
+        let marked = [headline, reason]
+            .into_iter()
+            .find_map(|text| Some(text.split_once('[')?.1.split_once(']')?.0));
+        Self {
+            headline: headline.replace(['[', ']'], ""),
+            reason: reason.replace(['[', ']'], ""),
+            pointer: marked.map(|words| Pointer::new(words, target)),
+        }
+    }
+
+    pub(super) fn plain(headline: &str, reason: &str) -> Self {
+        Self { headline: headline.to_owned(), reason: reason.to_owned(), pointer: None }
+    }
+
+    pub(crate) fn word_count(&self) -> usize {
+        self.headline.split_whitespace().chain(self.reason.split_whitespace()).count()
+    }
+
+    pub(crate) fn reading_ms(&self) -> f64 {
+        GLANCE_MS + WORD_MS * self.word_count() as f64
+    }
+}

@@ -1,0 +1,172 @@
+//! The guide: the sentences that explain each step of *Next*, while the visitor follows it.
+//!
+//! A step has a few [`Moment`]s, and then a result. `moment` reads from the bank which one has come,
+//! `script` has each moment's words, and `results` those of each result. A result stays until the next
+//! press.
+//!
+//! A moment's sentence is never held back, since it describes what is drawn. Time slows instead: a copy
+//! of the world is run ahead to the moment's end, and Auto speed takes until the sentence
+//! [`is read`](Guide::read_at_ms) to get there. The plan waits for that too.
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod component;
+mod explanation;
+mod moment;
+mod results;
+mod script;
+
+pub(crate) use explanation::Explanation;
+pub(crate) use moment::Scene;
+
+use super::plan::Stage;
+use super::{Kind, Row, SEQUENCE};
+use crate::features::sidebar::Suggestion;
+use crate::features::timeline::auto_speed::next_change;
+use crate::model::command::Command;
+use crate::model::tamper::{TamperCommand, Tampering};
+use crate::text::prose::number;
+use crate::widgets::Icon;
+use moment::Moment;
+use raftbank_bank::base::Time;
+use raftbank_engine::scenario::library::TOUR;
+use raftbank_sim::sim::World;
+use raftbank_text::capitalize;
+
+/// The guide's progress in one step.
+#[derive(Debug)]
+pub(crate) struct Guide {
+    /// `None` before the first press.
+    step: Option<Kind>,
+    /// The number of actions that the run had at the press.
+    actions_before: usize,
+    said: Option<Said>,
+}
+
+#[derive(Debug)]
+enum Said {
+    Moment {
+        moment: Moment,
+        explanation: Explanation,
+        /// The real time at which it has been read, in milliseconds.
+        read_at_ms: f64,
+        /// The time at which the bank will end it, unless that is far off or up to the plan.
+        ends_at: Option<Time>,
+    },
+    Result(Explanation),
+}
+
+/// The view model of the guide in the sidebar.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct GuidePage {
+    /// `Step 3 of 9`.
+    pub count: String,
+    /// The number of steps that have begun.
+    pub begun: usize,
+    pub explanation: Explanation,
+    pub has_tracker: bool,
+    /// The way to the step's evidence, or to the tour.
+    pub link: Option<Suggestion>,
+}
+
+impl Guide {
+    /// Starts to explain a bank's first election.
+    pub(crate) fn opening() -> Self {
+        Self { step: None, actions_before: 0, said: None }
+    }
+
+    pub(crate) fn for_step(kind: Kind, world: &World) -> Self {
+        Self { step: Some(kind), actions_before: world.actions().len(), said: None }
+    }
+
+    pub(crate) fn step(&self) -> Option<Kind> {
+        self.step
+    }
+
+    /// Whether it explains a step that has no result yet.
+    pub(crate) fn is_in_step(&self) -> bool {
+        self.step.is_some() && !matches!(self.said, Some(Said::Result(_)))
+    }
+
+    /// Moves on to the moment that has come, at the real time `now_ms`. The last one stays until the
+    /// result.
+    pub(crate) fn follow(&mut self, scene: &Scene, now_ms: f64) {
+        let moment_in = |world: &World| Moment::of(self.step, self.actions_before, scene, world);
+        let before = match &self.said {
+            Some(Said::Result(_)) => return,
+            Some(Said::Moment { moment, .. }) => Some(*moment),
+            None => None,
+        };
+        let world = scene.simulation.world();
+        let Some(moment) = moment_in(world).filter(|moment| Some(*moment) != before) else {
+            return;
+        };
+
+        // A copy of the world has neither the sandbox's script nor the plan, which end other moments.
+        let is_up_to_bank = scene.plan.is_none_or(|plan| plan.stage == Stage::Watching);
+        let ends_at = scene.scripted_until.or_else(|| {
+            is_up_to_bank.then(|| next_change(world, |later| moment_in(later) != Some(moment)))?
+        });
+        let explanation = script::explain(moment, world);
+        let read_at_ms = now_ms + explanation.reading_ms();
+        self.said = Some(Said::Moment { moment, explanation, read_at_ms, ends_at });
+    }
+
+    /// Words the step's result. `row` is the step's entry in *Your attacks*, if it has one.
+    pub(crate) fn finish(&mut self, scene: &Scene, row: Option<&Row>) {
+        let Some(kind) = self.step else { return };
+        self.said = results::explain(kind, self.actions_before, scene, row).map(Said::Result);
+    }
+
+    /// Returns the real time at which the present moment has been read, in milliseconds.
+    pub(crate) fn read_at_ms(&self) -> Option<f64> {
+        if let Said::Moment { read_at_ms, .. } = self.said.as_ref()? {
+            Some(*read_at_ms)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the virtual time at which the present moment ends, if that is known.
+    pub(crate) fn ends_at(&self) -> Option<Time> {
+        if let Said::Moment { ends_at, .. } = self.said.as_ref()? { *ends_at } else { None }
+    }
+
+    pub(crate) fn explanation(&self) -> Option<&Explanation> {
+        let (Said::Moment { explanation, .. } | Said::Result(explanation)) = self.said.as_ref()?;
+        Some(explanation)
+    }
+
+    pub(crate) fn page(&self, tampering: Option<&Tampering>) -> Option<GuidePage> {
+        let all_steps = || format!("{} steps", capitalize(&number(SEQUENCE.len())));
+        let is_preparing = matches!(
+            self.said,
+            Some(Said::Moment { moment: Moment::Restart(_) | Moment::Settling, .. })
+        );
+        Some(GuidePage {
+            count: self.step.map_or_else(all_steps, Kind::count),
+            begun: self.step.map_or(0, Kind::number),
+            explanation: self.explanation()?.clone(),
+            has_tracker: match self.step {
+                Some(Kind::Payment | Kind::Crash | Kind::Partition) => !is_preparing,
+                // These results point at the balance, and the sandbox's title needs the room.
+                Some(Kind::RuleOff | Kind::RuleOn) => self.is_in_step(),
+                _ => false,
+            },
+            link: self.link(tampering).filter(|_| !self.is_in_step()),
+        })
+    }
+
+    fn link(&self, tampering: Option<&Tampering>) -> Option<Suggestion> {
+        let (name, command) = match self.step {
+            None => ("New to Raft? Start with one server.", Command::Lesson(TOUR)),
+            Some(Kind::Forgery) => {
+                let open = TamperCommand::Begin(tampering?.server, tampering?.height());
+                ("Show all defences", Command::Tamper(open))
+            }
+            Some(Kind::Lie) => ("Show the proved lie", Command::ShowAlarm),
+            Some(Kind::RuleOff) => ("Show the violated invariant", Command::ShowAlarm),
+            Some(_) => return None,
+        };
+        Some(Suggestion::new(Icon::Find, name, "", command))
+    }
+}

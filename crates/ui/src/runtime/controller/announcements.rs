@@ -1,0 +1,60 @@
+//! Chooses what a screen reader hears after each update.
+
+use super::Controller;
+use crate::features::attacks::guide::Explanation;
+use crate::features::lesson::tour;
+use crate::features::sidebar::announce;
+use raftbank_engine::scenario::prose;
+use raftbank_text::sentence;
+
+impl Controller {
+    /// Announces what has happened since the last call. The guide and the tour word that themselves, and
+    /// it must not be heard twice.
+    pub(super) fn announce_news(&mut self) {
+        let news = self.news_of_run();
+        let news = match self.explanation() {
+            Some(explanation) => self.unheard(explanation),
+            None => news,
+        };
+        if let Some(text) = news {
+            self.screen.announcement = text.into();
+        }
+        self.skip_announcements();
+    }
+
+    /// Keeps the events up to the moment that is shown from being announced.
+    pub(super) fn skip_announcements(&mut self) {
+        self.screen.announced_up_to = self.simulation().trace().last_id();
+    }
+
+    /// Words the new events and results, which then count as heard.
+    fn news_of_run(&mut self) -> Option<String> {
+        let last_seen = self.screen.announced_up_to;
+        let Some(attacker) = self.attacker() else {
+            return announce::since(self.simulation(), last_seen);
+        };
+        let run = &mut self.session.run;
+        run.attacks.announcement(&run.branches, attacker, last_seen)
+    }
+
+    /// Returns what the guide or the tour's step says: the title of its sandbox, its headline, and the
+    /// text below that.
+    fn explanation(&self) -> Option<[String; 3]> {
+        let world = self.simulation().world();
+        if let Some(page) = self.shown_guide() {
+            let Explanation { headline, reason, .. } = page.explanation;
+            let title = self.sandbox().map(|sandbox| sentence(&sandbox.title(world)));
+            return Some([title.unwrap_or_default(), headline, reason]);
+        }
+        let player = self.tour_player().filter(|player| player.is_hands_on())?;
+        let headline = self.narration().step().map(|step| prose::plain(&step.headline));
+        Some([None, headline, tour::feedback(player, world)].map(Option::unwrap_or_default))
+    }
+
+    /// Returns an explanation from its first new part on.
+    fn unheard(&mut self, parts: [String; 3]) -> Option<String> {
+        let heard = std::mem::replace(&mut self.screen.heard, parts);
+        let first = heard.iter().zip(&self.screen.heard).position(|(old, new)| old != new)?;
+        Some(self.screen.heard[first..].join(" ").trim().to_owned())
+    }
+}

@@ -1,0 +1,125 @@
+//! Decides when the guide has the sidebar, and gives its sentences their time.
+//!
+//! The [`Guide`] leads from a first visit's first sight, and from each press on *Next*, until the visitor
+//! acts by hand.
+
+use super::Controller;
+use crate::features::attacks::guide::{GuidePage, Scene};
+use crate::features::attacks::{Guide, Kind, Plan, suits_guide};
+use crate::features::narrator::Narration;
+use crate::features::timeline::Speed;
+use crate::features::timeline::auto_speed::Reading;
+use crate::model::selection::Panel;
+use crate::platform::address::Display;
+
+/// The `localStorage` key that is set once the visitor has moved on from the guide's opening. It is outside
+/// the bank's prefix: see [`raftbank_bank::disk::layout`].
+pub(super) const MET_KEY: &str = "raftbank-guide";
+
+impl Controller {
+    /// Lets the guide explain a step that *Next* has begun, unless its sentences would not hold here.
+    pub(super) fn lead_step(&mut self, kind: Kind) {
+        let bank = self.simulation();
+        let leads = suits_guide(kind, bank);
+        self.session.run.attacks.guide = leads.then(|| Guide::for_step(kind, bank.world()));
+        self.screen.shows_evidence = false;
+        self.screen.state.is_explaining = false;
+        self.screen.state.strip = self.screen.state.strip.rewound();
+    }
+
+    /// Gives the headline back to the cluster. *Next* stays where it is.
+    pub(super) fn leave_guide(&mut self) {
+        self.session.run.attacks.guide = None;
+        if self.is_guided() && !std::mem::replace(&mut self.screen.has_met_guide, true) {
+            self.platform.storage_set(MET_KEY, "met");
+        }
+    }
+
+    /// Opens the guide for a new visitor, moves it on to the present moment, or ends it: with
+    /// its plan, or on another branch, of which it knows nothing.
+    pub(super) fn follow_guide(&mut self) {
+        let run = &self.session.run;
+        if !self.screen.has_met_guide && run.attacks.guide.is_none() && self.is_unused_bank() {
+            self.session.run.attacks.guide = Some(Guide::opening());
+        }
+        let run = &mut self.session.run;
+        let is_on_other_branch = run.branches.viewed().id() != run.branches.live().id();
+        let has_plan = run.attacks.plan.is_some();
+        run.attacks.guide.take_if(|guide| is_on_other_branch || (guide.is_in_step() && !has_plan));
+        if self.branches().is_live_now()
+            && let Some(mut guide) = self.session.run.attacks.guide.take()
+        {
+            guide.follow(&self.scene(), self.platform.clock_ms());
+            self.session.run.attacks.guide = Some(guide);
+        }
+    }
+
+    /// Whether the visitor's own bank is shown, and *Next* would begin with its first step.
+    fn is_unused_bank(&self) -> bool {
+        let (run, bank) = (&self.session.run, self.simulation());
+        run.kind.is_own()
+            && bank.world().actions().is_empty()
+            && run.attacks.sequence.next(bank, bank.world()) == Some(Kind::Payment)
+            && suits_guide(Kind::Payment, bank)
+    }
+
+    pub(super) fn scene(&self) -> Scene<'_> {
+        let run = &self.session.run;
+        Scene {
+            simulation: self.simulation(),
+            plan: run.attacks.plan.as_ref(),
+            tampering: self.screen.state.tampering.as_deref(),
+            scripted_until: run.script.steps.back().map(|last| last.at),
+        }
+    }
+
+    /// Returns the guide while it leads on the full page. Something else may cover it.
+    fn guide(&self) -> Option<&Guide> {
+        let is_shown = self.screen.display == Display::Page && self.branches().is_live_now();
+        self.session.run.attacks.guide.as_ref().filter(|_| is_shown && self.is_guided())
+    }
+
+    /// Builds the guide's page, unless something else has the sidebar. The guide covers only the Tamper
+    /// panel or the alarm that its own step has brought about, and links to that.
+    pub(super) fn shown_guide(&self) -> Option<GuidePage> {
+        let guide = self.guide().filter(|_| !self.is_looking_elsewhere())?;
+        let tampering = self.screen.state.tampering.as_deref();
+        let is_shown = match (self.narration(), tampering, guide.step()) {
+            (Narration::Bank(_), None, _) => true,
+            (Narration::Bank(_), Some(_), Some(Kind::Forgery))
+            | (Narration::Alarm(_), None, Some(Kind::Lie | Kind::RuleOff)) => {
+                !self.screen.shows_evidence
+            }
+            _ => false,
+        };
+        guide.page(tampering).filter(|_| is_shown)
+    }
+
+    /// Whether the visitor has opened or selected something that is not a step's text.
+    pub(super) fn is_looking_elsewhere(&self) -> bool {
+        let state = &self.screen.state;
+        // Tampering selects its block, and the menu lies over the page unless that is narrow.
+        (state.look.selection.is_some() && state.tampering.is_none())
+            || state.look.panel.is_some_and(|panel| panel != Panel::Menu || self.is_narrow())
+            || state.why.is_some()
+            || state.is_explaining
+            || self.search_view().is_some()
+            || self.branches().compared().is_some()
+    }
+
+    /// Returns the guide's sentence for Auto speed.
+    pub(super) fn reading(&self) -> Option<Reading> {
+        let guide = self.guide()?;
+        let left_ms = guide.read_at_ms().map_or(0.0, |at_ms| at_ms - self.platform.clock_ms());
+        Some(Reading { ends_at: guide.ends_at(), left_ms })
+    }
+
+    /// Returns the real time until which the plan waits for the reader. Whoever has chosen a speed, or
+    /// moves time with a script, waits only for a still picture.
+    pub(super) fn plan_waits_until_ms(&self) -> Option<f64> {
+        let run = &self.session.run;
+        let is_paced = run.speed == Speed::Auto && !self.is_scripts_turn();
+        let waits = is_paced || run.attacks.plan.as_ref().is_some_and(Plan::is_still);
+        self.guide()?.read_at_ms().filter(|_| waits && run.attacks.plan.is_some())
+    }
+}

@@ -1,0 +1,251 @@
+//! Tests of the guide: its sentences, their time, and when it has the sidebar.
+
+use super::tab::{Tab, signed};
+use crate::features::attacks::SEQUENCE;
+use crate::features::attacks::guide::GuidePage;
+use crate::features::chain_strip::{MemberBlocks, Strip};
+use crate::features::diagram::ClusterDiagram;
+use crate::model::command::{Command, Travel};
+use crate::model::pointer::Target;
+use crate::model::selection::{Pane, Selection, ViewState};
+use crate::model::shortcuts::Shortcut;
+use crate::model::tamper::TamperCommand;
+use crate::platform::address::Display;
+use crate::runtime::controller::{Controller, Sidebar};
+use crate::runtime::session::tests::browser::Site;
+use raftbank_bank::base::{Index, Rule, Time};
+use raftbank_engine::scenario::library::TOUR;
+use raftbank_sim::sim::Config;
+use test_effort::effort;
+
+const FRAME_MS: f64 = 50.0;
+
+/// A page of the guide, and the real time for which it was shown before *Next* had an offer.
+struct Shown {
+    page: GuidePage,
+    ms: f64,
+    is_result: bool,
+}
+
+pub(super) fn first_visit(seed: u64) -> Tab {
+    Tab::open(Config { rules: signed(5).rules, ..Config::default() }, seed)
+}
+
+fn guide(tab: &Tab) -> Option<GuidePage> {
+    let Sidebar::Guide(page) = tab.controller.page().sidebar else { return None };
+    Some(GuidePage::clone(&page))
+}
+
+/// Plays the opening and every step at Auto speed. `inspect` sees each frame.
+fn watch_all(tab: &mut Tab, mut inspect: impl FnMut(&Tab)) -> Vec<Shown> {
+    let mut shown: Vec<Shown> = Vec::new();
+    for presses in 0..=SEQUENCE.len() {
+        loop {
+            let page = guide(tab).unwrap_or_else(|| panic!("no guide: {:#?}", tab.view()));
+            inspect(tab);
+            let is_result = match presses {
+                0 => tab.world().leader().is_some(),
+                _ => !tab.controller.session.run.attacks.is_preparing(),
+            };
+            match shown.last_mut() {
+                Some(last) if last.page.explanation == page.explanation => last.ms += FRAME_MS,
+                _ => shown.push(Shown { page, ms: FRAME_MS, is_result }),
+            }
+            if is_result {
+                break;
+            }
+            tab.frame(FRAME_MS);
+        }
+        tab.press("Next");
+    }
+    shown
+}
+
+#[test]
+fn every_sentence_can_be_read_and_all_take_three_minutes_at_most() {
+    for seed in (42..).take(effort(2, 30)) {
+        let mut tab = first_visit(seed);
+        for Shown { page, ms, is_result } in watch_all(&mut tab, |_| {}) {
+            let said = &page.explanation;
+            println!("{}, {:.1} s: {} {}", page.count, ms / 1000.0, said.headline, said.reason);
+            assert!(said.word_count() <= 45, "{said:?}");
+            assert!(
+                is_result || ms + 2.0 * FRAME_MS >= said.reading_ms(),
+                "seed {seed}: {ms} ms for {said:?}"
+            );
+        }
+        println!("seed {seed}: {} s", tab.browser.now_ms.get() / 1000.0);
+        assert!(tab.browser.now_ms.get() <= 180_000.0, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_phone_shows_whatever_is_pointed_at() {
+    for servers in [5, 9, 3, 4, 6, 7, 8].into_iter().take(effort(1, 7)) {
+        let mut tab = Tab::open(signed(servers), 7);
+        watch_all(&mut tab, |tab| {
+            let said = guide(tab).unwrap().explanation;
+            let Some(pointer) = &said.pointer else { return };
+            assert!(pointer.split(&said.headline).or(pointer.split(&said.reason)).is_some());
+            assert!(is_ringed_on_a_phone(&tab.controller), "{servers} servers: {said:?}");
+        });
+    }
+}
+
+/// Whether the diagram, the strip or the tracker has a ring, in the room that a phone gives them.
+pub(super) fn is_ringed_on_a_phone(controller: &Controller) -> bool {
+    let (emphasis, context) = (&controller.screen.state.emphasis, controller.page_context());
+    let mut state = controller.screen.state.clone();
+    state.strip.room = (390, 292);
+    let strip = Strip::build(
+        controller.branches(),
+        &state,
+        Display::Page,
+        MemberBlocks::Full,
+        context.pointed,
+    );
+    let pane = Pane::new(390, if strip.is_some() { 196 } else { 292 });
+    let view_state = ViewState { pane, ..controller.diagram_view_state() };
+    let diagram =
+        ClusterDiagram::on_page(controller.simulation(), &view_state, emphasis, context, None);
+    let mut cards = strip
+        .iter()
+        .flat_map(|strip| strip.cards.iter().chain(strip.fork.iter().flat_map(|fork| &fork.cards)));
+    match context.pointed.unwrap() {
+        Target::Block(..) | Target::Hash(_) | Target::Nonce(_) => {
+            cards.any(|card| card.pointed.is_some())
+        }
+        Target::Balance(_) | Target::Charges(_) => {
+            diagram.clients.iter().any(|client| client.is_pointed)
+        }
+        step @ (Target::CurrentStep | Target::Retry) => {
+            let page = controller.page();
+            matches!(page.sidebar, Sidebar::Guide(guide) if guide.has_tracker)
+                && page.tracker.row_of(step).is_some()
+        }
+        Target::Disk(_) | Target::Disks if diagram.layout.sizes.blocks == 0 => false,
+        _ => (0..diagram.servers.len())
+            .any(|position| !diagram.with_pointer(String::new(), position, true).is_empty()),
+    }
+}
+
+#[test]
+fn a_screen_reader_hears_each_headline_once() {
+    let mut tab = Tab::open(signed(3), 7);
+    let mut heard: Vec<String> = Vec::new();
+    let shown =
+        watch_all(&mut tab, |tab| heard.push(tab.controller.screen.announcement.to_string()));
+    heard.dedup();
+    assert_eq!(heard.len(), shown.len(), "{heard:#?}");
+    for (text, Shown { page, .. }) in heard.iter().zip(shown) {
+        assert!(
+            text.ends_with(&format!("{} {}", page.explanation.headline, page.explanation.reason))
+        );
+    }
+    assert!(heard.iter().any(|text| text.starts_with("An unsaved copy of your bank. ")));
+}
+
+#[test]
+fn a_result_stays_until_the_next_press() {
+    let mut tab = Tab::open(signed(5), 7);
+    for step in 1..=SEQUENCE.len() {
+        tab.follow(1);
+        let result = guide(&tab).unwrap();
+        assert_eq!(result.count, format!("Step {step} of 9"));
+        tab.wait(30);
+        assert_eq!(guide(&tab), Some(result));
+    }
+}
+
+#[test]
+fn an_action_by_hand_gives_the_headline_back_and_next_waits() {
+    let mut tab = Tab::open(signed(5), 7);
+    tab.follow(1);
+    tab.press("Pay Bob");
+    tab.settle();
+    assert_eq!(guide(&tab), None);
+    tab.press("Next Crash the leader");
+    tab.settle();
+    assert_eq!(guide(&tab).unwrap().count, "Step 2 of 9");
+}
+
+#[test]
+fn a_look_at_something_else_only_covers_the_guide() {
+    let mut tab = Tab::open(signed(5), 7);
+    tab.follow(2);
+    let result = guide(&tab);
+    let server = tab.world().leader().unwrap();
+    for (look, back) in [
+        (Command::Select(Some(Selection::Server(server))), Command::Select(None)),
+        (Command::Tamper(TamperCommand::Begin(server, Index(2))), Command::Select(None)),
+        (Command::Press(Shortcut::Why, None), Command::Press(Shortcut::Back, None)),
+        (Command::Travel(Travel::To(Time(1_000))), Command::Travel(Travel::Now)),
+        (Command::Lesson(TOUR), Command::Return),
+    ] {
+        tab.send(look.clone());
+        tab.frame(0.0);
+        assert_eq!(guide(&tab), None, "{look:?}");
+        tab.send(back);
+        tab.frame(0.0);
+        assert_eq!(guide(&tab), result, "{look:?}");
+    }
+}
+
+#[test]
+fn the_evidence_is_one_press_away_and_leads_back() {
+    let mut tab = Tab::open(signed(5), 7);
+    tab.follow(5);
+    for (link, words) in [
+        ("Show all defences", "Proof of work"),
+        ("Show the proved lie", "A lie is proved"),
+        ("Show the violated invariant", "An invariant is violated"),
+    ] {
+        tab.follow(1);
+        let result = guide(&tab);
+        assert!(!tab.view().sidebar.contains(words));
+        tab.press(link);
+        assert!(tab.view().sidebar.contains(words), "{link}");
+        if tab.controller.screen.state.tampering.is_none() {
+            tab.press("Close");
+            assert_eq!(guide(&tab), result);
+        }
+    }
+}
+
+#[test]
+fn only_a_visitor_who_has_not_moved_on_meets_the_opening() {
+    for way_on in ["Hide the guide", "Partition"] {
+        let mut tab = Tab::open(signed(5), 7);
+        tab.wait(20);
+        tab.reload();
+        tab.wait(20);
+        assert_eq!(guide(&tab).unwrap().count, "Nine steps");
+        tab.press(way_on);
+        tab.reload();
+        assert_eq!(guide(&tab), None);
+        tab.send(Command::Reset { seed: 3 });
+        assert_eq!(guide(&tab), None);
+    }
+
+    // This visitor's bank is from a release without the guide.
+    let mut tab = Tab::open_on(Site::left_by("21ce56d3"));
+    for _ in 0..20 {
+        assert_eq!(guide(&tab), None);
+        tab.wait(1);
+    }
+}
+
+#[test]
+fn the_guide_keeps_quiet_in_a_bank_of_which_its_sentences_are_false() {
+    let unsafe_rules = signed(5).rules.without(Rule::ExactlyOnce);
+    for config in [
+        signed(1),
+        Config { opening_balance: 5, ..signed(5) },
+        Config { rules: unsafe_rules, ..signed(5) },
+    ] {
+        let mut tab = Tab::open(config.clone(), 7);
+        assert_eq!(guide(&tab), None, "{config:?}");
+        tab.follow(1);
+        assert_eq!(guide(&tab), None, "{config:?}");
+    }
+}
