@@ -3,7 +3,9 @@
 //! [`attacks`](crate::features::attacks) explains the sequence, its plans and its sandboxes.
 
 use super::Controller;
-use crate::features::attacks::{Attacker, Ending, Extent, Kind, Next, Panel, Plan, Sandbox, Step};
+use crate::features::attacks::{
+    Attacker, Ending, Extent, Guide, Kind, Next, Panel, Plan, Sandbox, Step,
+};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::tamper::TamperCommand;
@@ -185,7 +187,8 @@ impl Controller {
     /// Executes the visitor's own command in the Tamper panel, which takes over from any plan.
     pub(super) fn tamper_by_hand(&mut self, command: TamperCommand) {
         self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
-        self.screen.shows_evidence = true;
+        let step = self.session.run.attacks.guide.as_ref().and_then(Guide::step);
+        self.screen.shows_evidence |= step == Some(Kind::Forgery);
         self.tamper(command);
     }
 

@@ -35,8 +35,8 @@ impl Controller {
         }
     }
 
-    /// Opens the guide for a new visitor, moves it on to the present moment, or ends it: with
-    /// its plan, or on another branch, of which it knows nothing.
+    /// Opens the guide for a new visitor, and moves it on to the present moment. It ends with its plan,
+    /// and on another branch, of which it knows nothing.
     pub(super) fn follow_guide(&mut self) {
         let run = &self.session.run;
         if !self.screen.has_met_guide && run.attacks.guide.is_none() && self.is_unused_bank() {

@@ -5,8 +5,8 @@
 //! press.
 //!
 //! A moment's sentence is never held back, since it describes what is drawn. Time slows instead: a copy
-//! of the world is run ahead to the moment's end, and Auto speed takes until the sentence
-//! [`is read`](Guide::read_at_ms) to get there. The plan waits for that too.
+//! of the world is run ahead to find the moment's end, and Auto speed gets there no sooner than the
+//! sentence has been read. The plan waits for that too.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;

@@ -6,6 +6,7 @@
 use super::moment::Stake;
 use super::script::{majority, rejoining};
 use super::{Explanation, Scene};
+use crate::features::attacks::attack::turn_of;
 use crate::features::attacks::{Finding, Kind, Row};
 use crate::model::pointer::Target;
 use crate::model::queries::lies;
@@ -25,7 +26,12 @@ pub(super) fn explain(
     scene: &Scene,
     row: Option<&Row>,
 ) -> Option<Explanation> {
-    let stake = Stake::of(scene.simulation.world(), actions_before);
+    let world = scene.simulation.world();
+    let stake = Stake::of(world, actions_before);
+
+    // A heal that ends no fork has no row, so the newest is that of an earlier heal.
+    let row =
+        row.filter(|row| kind != Kind::Heal || row.id == Some(turn_of(world, actions_before)));
     match (kind, row) {
         (Kind::Payment, _) => payment(&stake?, scene.simulation),
         (Kind::Heal, None) => Some(rejoining()),
@@ -94,7 +100,7 @@ fn attack(
                 capitalize(&names(servers)),
                 block(*index)
             ),
-            "The discarded block was never committed, so nobody had been told that it was paid. Every committed payment is still there.",
+            "The discarded block was never committed, so it had moved no money. Every committed payment is still there.",
         ),
         (Kind::PowerCut, Finding::Recovered { payments }) => say(
             Target::Disks,
@@ -108,7 +114,7 @@ fn attack(
             Target::Server(*server),
             &format!("This forgery is caught. [{server}] refuses to start."),
             &format!(
-                "It checked its blocks against their hashes. A forger could mine them all again, but the other servers still have the real {}.",
+                "A server checks its blocks and their hashes when it starts. The others are still a majority, and go on with the real {}.",
                 block(scene.tampering?.height())
             ),
         ),
@@ -138,7 +144,7 @@ fn lie(liar: ServerId, simulation: &Simulation) -> Option<Explanation> {
         Target::Server(liar),
         &format!("[{liar}] lied, and its signatures contradict each other."),
         &format!(
-            "It signed for {}, and then for a chain without it. Raft cannot prevent lies. The payment is safe only because enough honest servers stored it too.",
+            "It signed for {}, then for an older chain without it. Raft cannot prevent lies. The payment is safe only because an honest majority stored it.",
             block(claimed.height)
         ),
     ))

@@ -34,9 +34,10 @@ pub(super) fn explain(moment: Moment, world: &World) -> Explanation {
             &format!("First, [{server}] restarts."),
             "The leader sends it any blocks that it has missed.",
         ),
-        Moment::Settling => {
-            Explanation::plain("First, the bank gets ready.", "Every server must be up to date.")
-        }
+        Moment::Settling => Explanation::plain(
+            "First, the bank gets ready.",
+            "We wait for every server to catch up.",
+        ),
 
         Moment::Request(Payment { id, to, amount }) => say(
             Target::Leader,
@@ -70,13 +71,15 @@ pub(super) fn explain(moment: Moment, world: &World) -> Explanation {
         Moment::Successor { leader, payer } => say(
             Target::Retry,
             &format!("{leader} has won, and leads now."),
-            &format!("The crashed leader never replied, so {payer} has to [ask again]."),
+            &format!(
+                "The crashed leader never replied to {payer}. Without a reply, a client [asks again]."
+            ),
         ),
 
         Moment::CutOff { leader, payer } => say(
             Target::Server(leader),
             &format!("The network is cut. The leader, [{leader}], {}.", reach(world, leader)),
-            &format!("It does not know that, and takes {payer}’s payment."),
+            &format!("It does not know that, and {payer}’s payment goes there."),
         ),
         Moment::Stranded { leader, index, term } => say(
             Target::Block(index, term),
@@ -86,11 +89,11 @@ pub(super) fn explain(moment: Moment, world: &World) -> Explanation {
         Moment::Rival { leader, index, payer } => say(
             Target::Server(leader),
             &format!("The majority elects [{leader}], which mines its own {}.", block(index)),
-            &format!("{payer} has no reply, and tries other servers."),
+            &format!("Only this leader can commit {payer}’s payment."),
         ),
         Moment::TwoVersions { index, term } => say(
             Target::Block(index, term),
-            &format!("The network is whole again, with two versions of {}.", block(index)),
+            &format!("The network is whole again, and two versions of {} meet.", block(index)),
             "The leader has the newer term, so it overwrites the [minority’s version].",
         ),
         Moment::Rejoining => rejoining(),

@@ -249,3 +249,13 @@ fn the_guide_keeps_quiet_in_a_bank_of_which_its_sentences_are_false() {
         assert_eq!(guide(&tab), None, "{config:?}");
     }
 }
+
+#[test]
+fn a_second_heal_does_not_take_the_credit_for_the_first() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.follow(4);
+    assert!(guide(&tab).unwrap().explanation.headline.starts_with("The fork is gone."));
+    tab.press("Partition");
+    tab.follow(1);
+    assert_eq!(guide(&tab).unwrap().explanation.headline, "The network is whole again.");
+}
