@@ -2,10 +2,10 @@
 
 use super::{Narration, Why};
 use crate::features::lesson::component as lesson;
+use crate::features::sidebar::Marking;
 use crate::features::sidebar::component::{
-    self, explanation, led_in, proof, rule_switch, suggestions,
+    self, explanation, led_in, proof, rule_switch, suggestions, way_out,
 };
-use crate::features::sidebar::{Marking, Suggestion};
 use crate::model::command::Command;
 use crate::platform::browser;
 use crate::widgets::press::press;
@@ -84,14 +84,6 @@ fn body(narration: &Narration, marking: Option<&Marking>, send: &Callback<Comman
                 { way_out(bank.way_out.as_ref(), send) }
             </>
         },
-    }
-}
-
-pub(crate) fn way_out(suggestion: Option<&Suggestion>, send: &Callback<Command>) -> Html {
-    html! {
-        if let Some(Suggestion { name, command: Some(command), .. }) = suggestion {
-            <p class="way-out"><button type="button" key={name.clone()} class="why" onclick={press(send, command.clone())}>{ name }</button></p>
-        }
     }
 }
 

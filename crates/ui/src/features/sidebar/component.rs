@@ -63,6 +63,15 @@ pub(crate) fn suggestions(all: &[Suggestion], send: &Callback<Command>) -> Html 
     html! { <ul {class}>{ for all.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul> }
 }
 
+/// Renders an action as a link.
+pub(crate) fn way_out(suggestion: Option<&Suggestion>, send: &Callback<Command>) -> Html {
+    html! {
+        if let Some(Suggestion { name, command: Some(command), .. }) = suggestion {
+            <p class="way-out"><button type="button" key={name.clone()} class="why" onclick={press(send, command.clone())}>{ name }</button></p>
+        }
+    }
+}
+
 /// Renders the title line in its tone, with the button that leaves or closes it.
 pub(crate) fn title(title: &Title, send: &Callback<Command>) -> Html {
     let name = html! { <b>{ &title.text }</b> };

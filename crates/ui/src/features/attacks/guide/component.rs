@@ -2,8 +2,7 @@
 
 use super::{Explanation, GuidePage};
 use crate::features::attacks::SEQUENCE;
-use crate::features::narrator::component::way_out;
-use crate::features::sidebar::component::{pointing_headline, pointing_words};
+use crate::features::sidebar::component::{pointing_headline, pointing_words, way_out};
 use crate::model::command::{Command, LessonCommand};
 use crate::widgets::press::press;
 use crate::widgets::{Icon, icon_button};
