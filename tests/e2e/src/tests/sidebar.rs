@@ -170,11 +170,13 @@ pub(crate) async fn a_double_press_acts_once_by_mouse_finger_and_key(page: &Page
 
 /// The list has the newest rows that fit, and says how many more a press shows.
 pub(crate) async fn every_attack_can_be_seen(page: &Page) {
+    // No window lists so many unasked.
+    const ATTACKS: u64 = 10;
     const ROWS_SEEN: &str = "return [...document.querySelectorAll('.attacks li')]
         .filter((row) => row.offsetHeight > 0).length";
     page.state().await;
     page.pause().await;
-    for _ in 0..7 {
+    for _ in 0..ATTACKS {
         page.run("raftbank.act('crash S1')", vec![]).await;
         run_ms(page, 1_500).await;
         page.run("raftbank.act('restart S1')", vec![]).await;
@@ -182,13 +184,13 @@ pub(crate) async fn every_attack_can_be_seen(page: &Page) {
     let attacks = page.region("Your attacks");
     let rows_seen = async || page.run(ROWS_SEEN, vec![]).await.as_u64().unwrap();
     let offer = async || {
-        let more = attacks.button(&format!("{} more", 7 - rows_seen().await));
+        let more = attacks.button(&format!("{} more", ATTACKS - rows_seen().await));
         more.exists().await.then_some(more)
     };
     page.wait_for("the hidden rows are offered", offer).await.click().await;
-    page.wait_until("all rows are shown", async || rows_seen().await == 7).await;
+    page.wait_until("all rows are shown", async || rows_seen().await == ATTACKS).await;
     attacks.button("Fewer").click().await;
-    page.wait_until("the oldest rows are hidden", async || rows_seen().await < 7).await;
+    page.wait_until("the oldest rows are hidden", async || rows_seen().await < ATTACKS).await;
 }
 
 pub(crate) async fn every_attack_can_be_seen_on_a_phone(page: &Page) {
