@@ -11,7 +11,7 @@ use raftbank_engine::scenario::prose;
 use yew::prelude::*;
 
 pub(crate) fn headline(text: &str) -> Html {
-    html! { <h1 class="headline">{ words(text) }</h1> }
+    pointing_headline(text, None)
 }
 
 /// Renders the headline of a step of the guide or of a lesson, and marks the words that point.

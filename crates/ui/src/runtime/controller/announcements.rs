@@ -10,9 +10,9 @@ use raftbank_text::sentence;
 impl Controller {
     /// Announces what has happened since the last call. The guide and the tour word that themselves, and
     /// it must not be heard twice.
-    pub(super) fn announce_news(&mut self) {
+    pub(super) fn announce_news(&mut self, guide: Option<&Explanation>) {
         let news = self.news_of_run();
-        let news = match self.explanation() {
+        let news = match self.explanation(guide) {
             Some(explanation) => self.unheard(explanation),
             None => news,
         };
@@ -39,10 +39,9 @@ impl Controller {
 
     /// Returns what the guide or the tour's step says: the title of its sandbox, its headline, and the
     /// text below that.
-    fn explanation(&self) -> Option<[String; 3]> {
+    fn explanation(&self, guide: Option<&Explanation>) -> Option<[String; 3]> {
         let world = self.simulation().world();
-        if let Some(page) = self.shown_guide() {
-            let Explanation { headline, reason, .. } = page.explanation;
+        if let Some(Explanation { headline, reason, .. }) = guide.cloned() {
             let title = self.sandbox().map(|sandbox| sentence(&sandbox.title(world)));
             return Some([title.unwrap_or_default(), headline, reason]);
         }

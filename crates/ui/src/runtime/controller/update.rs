@@ -1,6 +1,7 @@
 //! Brings the state that follows from the run up to date, so that building the page only reads.
 
 use super::Controller;
+use crate::features::attacks::guide::Explanation;
 use crate::features::narrator::Narration;
 
 /// The state of the workspace views that were drawn before an update.
@@ -34,19 +35,24 @@ impl Controller {
         }
         self.follow_comparison();
         self.follow_race();
-        self.announce_news();
-        if self.follow_highlights() || has_other_views { Views::Outdated } else { Views::Current }
+        let guide = self.shown_guide().map(|page| page.explanation);
+        self.announce_news(guide.as_ref());
+        if self.follow_highlights(guide.as_ref()) || has_other_views {
+            Views::Outdated
+        } else {
+            Views::Current
+        }
     }
 
     /// Highlights what the text of a lesson or of the guide is about. Returns whether that has changed.
-    fn follow_highlights(&mut self) -> bool {
+    fn follow_highlights(&mut self, guide: Option<&Explanation>) -> bool {
         let narration = self.lesson().map(|_| self.narration());
         let step = narration.as_ref().and_then(Narration::step);
         let pointer = step.and_then(|step| step.tour.pointer.as_ref());
         let pointed = match pointer {
             Some(_) if self.screen.state.tampering.is_some() || self.is_looking_elsewhere() => None,
             Some(pointer) => Some(pointer.target),
-            None => self.shown_guide().and_then(|page| Some(page.explanation.pointer?.target)),
+            None => guide.and_then(|guide| Some(guide.pointer.as_ref()?.target)),
         };
         let has_other_target = std::mem::replace(&mut self.screen.pointed, pointed) != pointed;
         let emphasis = &mut self.screen.state.emphasis;

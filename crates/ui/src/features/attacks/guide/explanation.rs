@@ -10,9 +10,9 @@ const WORD_MS: f64 = 250.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Explanation {
-    /// What is happening, or has happened.
+    /// The event of a moment, or the result of a step.
     pub headline: String,
-    /// Why it is so.
+    /// The cause of that.
     pub reason: String,
     /// Its words are in the headline, or else in the reason.
     pub pointer: Option<Pointer>,
