@@ -3,10 +3,10 @@
 //! The *course* is MIT's 6.5840, whose Raft lab has a tester of its own.
 
 use crate::course::{self, TesterFinding, TesterFindingKind};
-use crate::diagnosis::{self, Diagnosis, Health};
+use crate::diagnosis::{self, Diagnosis};
 use crate::property::Finding;
 use crate::read::tester::FAILURE_PREFIX;
-use crate::{CauseKind, Log, Property, Report, Run, Verdict};
+use crate::{CauseKind, Log, Property, Report, Run, UnexplainedError, Verdict};
 use serde::{Deserialize, Serialize};
 
 /// A [`Report`] with the overall outcome, the unproven findings and a diagnosis of each run.
@@ -27,6 +27,9 @@ pub struct Analysis {
     pub tester_findings: Vec<TesterFinding>,
     /// Advice to record a failed test of the course with `raftbank test --go-test`.
     pub recording_advice: Option<String>,
+    /// The errors that no diagnosis explains, gravest first.
+    #[serde(default)]
+    pub unexplained_errors: Vec<UnexplainedError>,
 }
 
 /// A failure that `raftbank test` recorded in the log.
@@ -108,7 +111,7 @@ impl Analysis {
             tester_findings.iter().any(|finding| finding.kind == TesterFindingKind::Safety);
 
         // Without a violation, safety holds only if there was something to check.
-        let diagnoses = diagnosis::of_runs(&report);
+        let (diagnoses, unexplained_errors) = diagnosis::of_runs(&report);
         let is_checked = report.verdicts.iter().any(is_fully_checked);
         // In a cluster that never elects a leader, rising terms are almost all there is to check.
         let terms_rise = report.verdicts[Property::NothingGoesBack as usize].checks > 1;
@@ -133,6 +136,7 @@ impl Analysis {
             test_failures,
             tester_findings,
             recording_advice,
+            unexplained_errors,
         }
     }
 
@@ -175,5 +179,5 @@ fn ends_in_failure((run, diagnosis): (&Run, &Diagnosis)) -> bool {
     let lacks_votes =
         kinds.any(|kind| matches!(kind, CauseKind::Unanswered | CauseKind::VotesRefused));
     let is_ongoing = diagnosis.outages.last().is_some_and(|outage| outage.is_ongoing);
-    diagnosis.health == Health::Stuck || (is_ongoing && lacks_votes && run.speakers.len() > 1)
+    diagnosis.is_failing || (is_ongoing && lacks_votes && run.speakers.len() > 1)
 }

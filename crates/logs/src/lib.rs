@@ -43,6 +43,7 @@ mod course;
 mod diagnosis;
 mod diagram;
 mod duration;
+mod errors;
 mod event;
 mod format;
 mod legacy;
@@ -65,6 +66,7 @@ pub use diagnosis::{
 };
 pub use diagram::{Diagram, LeaderSpan, Message, Point, Stretch};
 pub use duration::Span;
+pub use errors::UnexplainedError;
 pub use event::{Content, Event, EventKind, Message as EventMessage, Position, Server, Value};
 pub use format::{KINDS, Pattern, PatternError};
 pub use log::{Fault, Log, Run, SourceFile, Test, UnknownWords, Unusable};

@@ -11,6 +11,11 @@ use std::ops::Range;
 
 const NO_EVENT: &str = "No line was recognised as a Raft event.";
 
+/// The sentences for a log in none of the formats.
+pub(crate) const FORMATS: &str = "Raftbank reads the elections of etcd, HashiCorp Raft (Consul, \
+    Nomad, Vault), raft-rs and KRaft, and the debug output of a student's Raft. Other lines need a \
+    pattern.";
+
 /// The parsed log of a Raft cluster, read from one or more files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Log {
@@ -50,9 +55,6 @@ pub struct Log {
     /// The first line of a program whose format is not supported.
     #[serde(default)]
     pub(crate) unsupported: Option<Fault>,
-    /// Sentences that quote the errors of a log without events.
-    #[serde(default)]
-    pub(crate) unread_errors: Option<String>,
     /// Whether a part of the input was left out at a limit, which the first notice names.
     #[serde(default)]
     pub(crate) has_hit_limit: bool,
@@ -150,7 +152,7 @@ impl fmt::Display for Unusable {
                 match (nearest, unknown_words.first()) {
                     (Some(fault), _) => write!(f, "The closest is {fault}."),
                     (_, Some((word, _))) => write!(f, "'{word}' is no keyword like VOTE or LEAD."),
-                    _ => f.write_str("A Raft of your own can print '000412 VOTE S1 -> S2 term=4'."),
+                    _ => f.write_str(FORMATS),
                 }
             }
         }
@@ -296,28 +298,39 @@ impl Log {
         })
     }
 
-    /// Says whose log this is and which errors it reports, or else returns the first malformed line.
+    /// Says whose log this is, or else returns the first malformed line.
     fn why_unusable(&self) -> Option<Fault> {
-        let of_product = self.formats.first().map(|format| {
-            let why = format!(
+        let whole = |why: String| Some(Fault { line: 1, why });
+        if let Some(advice) = self.indented_json_advice() {
+            return whole(advice);
+        }
+        if let Some(format) = self.formats.first() {
+            return whole(format!(
                 "This looks like a log of {}, but no election was recognised. To have its \
                  elections checked, give the log reader whole logs, of all servers.",
                 format.name()
-            );
-            Fault { line: 1, why }
-        });
-        let verdict = of_product.or_else(|| self.unsupported.clone());
-        let is_own_raft =
-            !self.faults.is_empty() || !self.unknown_words.is_empty() || !self.tests.is_empty();
-        match (verdict, &self.unread_errors) {
-            (Some(Fault { line, why }), Some(errors)) => {
-                Some(Fault { line, why: format!("{why}\n{errors}") })
-            }
-            (None, Some(errors)) if !is_own_raft => {
-                Some(Fault { line: 1, why: format!("{NO_EVENT}\n{errors}") })
-            }
-            (verdict, _) => verdict.or_else(|| self.faults.first().cloned()),
+            ));
         }
+        // Only the author of a Raft can change what it prints, and a test is the sign of one.
+        let advice =
+            format!("{NO_EVENT} A Raft of your own can print '000412 VOTE S1 -> S2 term=4'.");
+        let is_tested = !self.tests.is_empty() && self.unknown_words.is_empty();
+        let fault = self.unsupported.as_ref().or(self.faults.first()).cloned();
+        fault.or(whole(advice).filter(|_| is_tested))
+    }
+
+    /// Asks for one record on each line, if some are spread over several, as `jq` prints them.
+    pub(crate) fn indented_json_advice(&self) -> Option<String> {
+        let text = |number: u32| self.line_bytes(number).map(trim);
+        let is_field = |line: &[u8]| line.starts_with(b"\"") && line.ends_with(b",");
+        let first = (1..self.line_count() as u32).find(|number| {
+            text(*number).is_some_and(|line| line == b"{") && text(number + 1).is_some_and(is_field)
+        })?;
+        Some(format!(
+            "A JSON record on several lines, as at {}, cannot be read. Put each record on one \
+             line, for example with `jq -c . FILE`.",
+            self.place(first)
+        ))
     }
 
     /// Returns `a.log:12`, or `line 12` if there is one file.
@@ -350,7 +363,6 @@ impl Log {
             ids: None,
             zone: None,
             unsupported: None,
-            unread_errors: None,
             has_hit_limit: false,
         }
     }

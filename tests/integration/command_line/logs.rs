@@ -181,7 +181,7 @@ fn a_failure_of_raftbank_test_comes_first_with_its_proof() {
 fn an_excerpt_gets_only_what_the_reader_recognised() {
     for (name, code, expected) in [
         ("lost-election-no-outage", 0, "cannot tell whether the cluster could commit before"),
-        ("no-cluster-leader-no-outage", 0, "could commit before 09:01:30."),
+        ("no-cluster-leader-no-outage", 0, "so it cannot tell whether writes succeeded"),
         ("kraft-leader-resigns", 2, "1 led epoch 12; no successor was recognised."),
         ("kraft-leader-replaced", 0, "2 leads epoch 13 at the end."),
         ("leader-named-behind-export-prefix", 2, "The last recognised leader is consul-server-1."),
@@ -196,6 +196,15 @@ fn an_excerpt_gets_only_what_the_reader_recognised() {
         ("kafka-renounces", 2, "looks like a log of KRaft"),
         ("etcd-without-events", 2, "looks like a log of etcd"),
         ("tikv-without-events", 2, "looks like a log of raft-rs"),
+        ("etcd-every-write-times-out", 0, "8×  publish error: etcdserver: request timed out"),
+        ("etcd-peer-name-rejected", 0, "does not match any of DNSNames"),
+        ("etcd-two-members", 0, "there are two members, so a majority needs both"),
+        ("etcd-slowest-sync", 2, "the longest delay was 8.4 s.\n        2  W | wal: sync"),
+        ("etcd-json-on-several-lines", 2, "Put each record on one line"),
+        ("etcd-start-printed-twice", 2, "could commit. No line was recognised as naming a leader"),
+        ("kraft-unknown-host", 2, "ctrl-b\".\n  As far as 1 knows"),
+        ("kraft-unknown-host", 2, "The peer's name does not resolve."),
+        ("nomad-leader-refuses", 2, "4647: getsockopt: connection refused (line 1)"),
         ("etcd-handover", 0, "in a planned handover"),
         ("kraft-handover", 0, "stepped down for a planned shutdown"),
         ("tikv-handover", 2, "started a planned leadership transfer"),
@@ -204,7 +213,7 @@ fn an_excerpt_gets_only_what_the_reader_recognised() {
         let printed = format!("{}{}", text(&output.stdout), text(&output.stderr));
         assert_eq!(output.status.code(), Some(code), "{name}: {printed}");
         assert!(printed.contains(expected), "{name}: {printed}");
-        for wrong in ["no outage", "no line names", "print ", "timer"] {
+        for wrong in ["no outage", "no line names", "print ", "timer", "raft of your own"] {
             assert!(!printed.to_lowercase().contains(wrong), "{name}: {printed}");
         }
     }

@@ -90,28 +90,15 @@ pub(super) fn display_names(records: &mut Records, groups: &mut Groups) -> Displ
 
 /// Returns the names that the directory has for the servers.
 fn listed_names(names: &Names, directory: &Directory) -> BTreeMap<Server, String> {
-    fn host(address: &str) -> Option<&str> {
-        Some(address.rsplit_once(':')?.0.trim_matches(['[', ']']))
-    }
     let name_of = |server: Server| {
         let is_own = |(known, _): &(Server, &str)| names.target(*known) == Some(server);
         let texts = || names.iter().filter(is_own).map(|(_, text)| text);
         let keys = texts().flat_map(|text| directory.urls.values(text).chain([text]));
-        let is_alone =
-            |own: &&str| names.iter().filter(|named| host(named.1) == Some(own)).count() == 1;
-        let hosts = texts().filter_map(host).filter(is_alone);
         let ids = texts().flat_map(|text| directory.addresses.keys(text));
-        // A name with an address of its own belongs to another server on this host.
-        let host_names = hosts.flat_map(|own| {
-            let has_address =
-                move |name| directory.names.keys(name).any(|key| host(key) == Some(own));
-            directory.names.values(own).filter(move |name| !has_address(name))
-        });
 
-        // Prefer a name for the ID or address, then one for a host with a single server, then the
-        // ID itself.
+        // Prefer a name for the ID or address to the ID itself. A host's name is none, since several
+        // servers may share a host.
         let name = only(keys.flat_map(|key| directory.names.values(key)))
-            .or_else(|| only(host_names))
             .or_else(|| only(ids).filter(|id| is_readable(id)))?;
         Some((server, name.to_owned()))
     };

@@ -18,6 +18,7 @@ const SHUTDOWN_US: u64 = 30 * SECOND_US;
 
 /// Splits a server's events at each start, and corrects those of each process.
 pub(super) fn refine(lane: &[u32], records: &mut Records) {
+    drop_repeated_starts(lane, records);
     let is_start = |position: u32| {
         let (event, context) = records.at(position);
         matches!(event.what, EventKind::Start { .. })
@@ -33,6 +34,25 @@ pub(super) fn refine(lane: &[u32], records: &mut Records) {
         }
         drop_own_disconnects(process, records);
         drop_failed_start(process, records);
+    }
+}
+
+/// Drops a start that only repeats the one just before it, with no sign of a new process between
+/// them. An early SwarmKit printed its state twice.
+fn drop_repeated_starts(lane: &[u32], records: &mut Records) {
+    let mut start: Option<u32> = None;
+    for &position in lane {
+        let (event, context) = records.at(position);
+        let is_repeated = start.map(|start| records.at(start)).is_some_and(|(first, printed)| {
+            first.what == event.what && elapsed_us(printed, context) <= SECOND_US
+        });
+        match event.what {
+            _ if is_repeated => records.events[position as usize].what = EventKind::Note,
+            EventKind::Start { .. } => start = Some(position),
+            // These are parts of the state that a start prints.
+            EventKind::Follow { .. } | EventKind::Commit { .. } => {}
+            _ => start = None,
+        }
     }
 }
 

@@ -21,10 +21,10 @@ mod sections;
 mod speakers;
 
 use crate::context::{Detail, Servers};
-use crate::event::{Event, EventKind, Server};
+use crate::event::{EventKind, Server};
 use crate::log::{Log, Run};
+use crate::read::Records;
 use crate::read::time::SECOND_US;
-use crate::read::{Records, unread_errors};
 use restarts::Stragglers;
 use sections::Section;
 use std::collections::{BTreeMap, BTreeSet};
@@ -93,6 +93,9 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     log.notices.extend(stragglers.notice());
 
     log.notices.extend(unsupported_notice(&records, &log));
+    if !records.events.is_empty() && log.tests.is_empty() {
+        log.notices.extend(log.indented_json_advice());
+    }
     log.unsupported = records.unsupported.first().cloned();
     if records.events.is_empty() {
         log.formats = records.products();
@@ -114,27 +117,11 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     log.zone = records.zone;
     (log.unknown_words, log.shapes) = records.unread.finish();
     chain_runs(&mut log);
-    quote_errors(&mut log);
     if let Some(notice) = records.limits.notice(&log) {
         log.has_hit_limit = true;
         log.notices.insert(0, notice);
     }
     log
-}
-
-/// Passes on the errors of a log that shows no more of Raft than servers that start and stop.
-fn quote_errors(log: &mut Log) {
-    use EventKind::{Crash, Follow, Note, Start};
-    let is_idle = |event: &Event| matches!(event.what, Note | Start { .. } | Follow { .. } | Crash);
-    let is_production = log.formats.iter().any(|format| format.is_production());
-    if log.events.is_empty() {
-        log.unread_errors = unread_errors::describe(log);
-    } else if is_production
-        && log.events.iter().all(is_idle)
-        && let Some(errors) = unread_errors::describe(log)
-    {
-        log.notices.insert(0, errors);
-    }
 }
 
 /// Returns the positions of each production server's events in each stream, in the order of the

@@ -38,9 +38,10 @@ mod voters;
 
 pub use availability::{ClusterState, Interval, Outage, ServerState, ServerTimeline};
 
-use crate::{EventKind, Log, Report, Run, Server};
+use crate::{EventKind, Log, Report, Run, Server, UnexplainedError, errors};
 use run_context::RunContext;
 use serde::{Deserialize, Serialize};
+use summary::Headline;
 
 /// The diagnosis of one run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +68,10 @@ pub struct Diagnosis {
     /// The outages in order, without a new cluster's first election and a final shutdown.
     #[serde(default)]
     pub outages: Vec<Outage>,
+    /// Whether the servers that the log shows end without a leader or commits. Unlike with
+    /// [`Health::Stuck`], the others may be working.
+    #[serde(default)]
+    pub(crate) is_failing: bool,
 }
 
 /// The state in which a run ends, from best to worst.
@@ -75,13 +80,13 @@ pub struct Diagnosis {
 pub enum Health {
     /// The log does not show the state.
     Unknown,
-    /// The run had no failures and ends with a leader.
+    /// The run had no failures and ends with a leader, and the log has no unexplained error.
     Steady,
     /// The run had failures but ends with a leader.
     Recovered,
     /// Leaders keep changing.
     Unstable,
-    /// The servers that the log shows end without a leader, or no longer commit entries.
+    /// The cluster ends without a leader, or no longer commits entries.
     Stuck,
 }
 
@@ -196,14 +201,31 @@ impl CauseKind {
     }
 }
 
-/// Diagnoses every run of a log.
-pub(crate) fn of_runs(report: &Report) -> Vec<Diagnosis> {
+/// Diagnoses every run of a log, and returns the errors that this leaves unexplained.
+pub(crate) fn of_runs(report: &Report) -> (Vec<Diagnosis>, Vec<UnexplainedError>) {
     let log = &report.log;
     let has_victories = log.events.iter().any(|event| matches!(event.what, EventKind::Lead { .. }));
-    log.run_details().iter().map(|run| diagnose(log, run, has_victories)).collect()
+    let runs = log.run_details();
+    let (mut diagnoses, headlines): (Vec<_>, Vec<_>) =
+        runs.iter().map(|run| diagnose(log, run, has_victories)).unzip();
+
+    // An error without an event belongs to no run, so it casts doubt on each. A test has a verdict
+    // of its own.
+    let errors = errors::unexplained(log, &diagnoses);
+    let error_count: usize = errors.kinds.iter().map(|error| error.count).sum();
+    for ((diagnosis, headline), run) in diagnoses.iter_mut().zip(headlines).zip(runs) {
+        let error_count = if run.test.is_none() { error_count } else { 0 };
+        diagnosis.headline = run_context::capitalize_anonymous(headline.text(error_count));
+        if error_count > 0 && diagnosis.health == Health::Steady {
+            diagnosis.health =
+                if errors.are_overcome { Health::Recovered } else { Health::Unknown };
+        }
+    }
+    (diagnoses, errors.kinds)
 }
 
-fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
+/// Returns a run's diagnosis, and apart from it the headline, which depends on the log's errors too.
+fn diagnose(log: &Log, run: &Run, has_victories: bool) -> (Diagnosis, Headline) {
     // Collect the facts, and build the timelines from them.
     let history = scan::history(log, run);
     let leader_periods = periods::leader_periods(&history, run);
@@ -214,19 +236,24 @@ fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
     let causes = causes::explain(&cx, &losses);
     let mut periods = periods::periods(&cx);
     let (health, headline) = causes::course::summarize(&cx, &causes)
+        .map(|(health, text)| (health, Headline::new(text)))
         .unwrap_or_else(|| summary::summarize(&cx, &losses, &causes));
 
     // In free text a win may have gone unrecognised, so claim no time without a leader.
     periods.retain(|period| period.leader.is_some() || !cx.is_free_text());
+    let is_failing = health == Health::Stuck;
+    let is_unproved = is_failing && !summary::proves_stuck(&cx, &causes);
     let listed = causes.into_iter().filter(|explanation| !explanation.is_symptom);
-    Diagnosis {
-        health,
-        headline: run_context::capitalize_anonymous(headline),
+    let diagnosis = Diagnosis {
+        health: if is_unproved { Health::Unknown } else { health },
+        is_failing,
+        headline: String::new(),
         periods,
         account: account::account(&cx),
         servers: availability::of_servers(&cx),
         cluster: availability::of_cluster(&cx),
         outages: cx.timelines.outages.clone(),
         causes: listed.map(|explanation| explanation.cause).collect(),
-    }
+    };
+    (diagnosis, headline)
 }

@@ -6,7 +6,7 @@ use super::run_context::{RunContext, times};
 use super::{CauseKind, Health, lengths};
 use crate::read::time::SECOND_US;
 use crate::{Detail, EventKind, Format, Server, Span};
-use raftbank_text::plural;
+use raftbank_text::{count, plural};
 
 /// A run is unstable after this many unplanned leader changes, each after a short tenure.
 const UNSTABLE_CHANGES: usize = 3;
@@ -19,12 +19,40 @@ const NO_REASON: &str = "No cause was recognised.";
 const NO_VICTORY: &str =
     "No line was recognised as an election win; add a LEAD pattern if there is one.";
 
+/// The sentences of a headline, before the log's unexplained errors are known.
+pub(super) struct Headline {
+    /// The opening of a production log's headline if it shows no outage.
+    all_clear: Option<String>,
+    rest: String,
+}
+
+impl Headline {
+    pub(super) fn new(text: String) -> Self {
+        Self { all_clear: None, rest: text }
+    }
+
+    /// Returns the headline of a log with so many unexplained errors. Raft may look healthy while
+    /// every write fails, so they take the place of an all-clear.
+    pub(super) fn text(self, error_count: usize) -> String {
+        let errors = count(error_count, "error");
+        let admission = format!("The log has {errors} that the log reader cannot explain");
+        let sentences = match self.all_clear {
+            _ if error_count == 0 => [self.all_clear.unwrap_or_default(), self.rest],
+            Some(_) => {
+                [format!("{admission}, so it cannot tell whether writes succeeded."), self.rest]
+            }
+            None => [self.rest, format!("{admission}.")],
+        };
+        sentences.join(" ").trim().to_owned()
+    }
+}
+
 /// Returns the run's health and its headline: the state at the end, then the main cause.
 pub(super) fn summarize(
     cx: &RunContext,
     losses: &[Option<LeaderLoss>],
     causes: &[Explanation],
-) -> (Health, String) {
+) -> (Health, Headline) {
     // A stuck cluster is explained only by a cause that still applies.
     let health = health(cx, losses, causes);
     let cause = causes.iter().find(|explanation| explanation.is_current || health != Health::Stuck);
@@ -44,26 +72,28 @@ pub(super) fn summarize(
     };
     // `raftbank test` gives its own explanation of a failure.
     let reason = if course::is_explained(cx) { None } else { reason };
-    let Some(reason) = reason else { return (health, state) };
+    let Some(reason) = reason else { return (health, Headline::new(state)) };
 
     // If both sentences are about the same server, the second says "It".
     let mut names = cx.run.servers.iter().map(|server| format!("{} ", cx.name(server)));
     let subject = names.find(|name| state.starts_with(name) && !state.contains(" and "));
     let predicate = subject.and_then(|name| reason.strip_prefix(&name));
-    match predicate.filter(|rest| !rest.starts_with("and ")) {
-        Some(rest) => (health, format!("{state} It {rest}")),
-        None => (health, format!("{state} {reason}")),
-    }
+    let text = match predicate.filter(|rest| !rest.starts_with("and ")) {
+        Some(rest) => format!("{state} It {rest}"),
+        None => format!("{state} {reason}"),
+    };
+    (health, Headline::new(text))
 }
 
 /// Returns the headline of a production log: the outages, their main cause, and the last leader.
-fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) -> String {
+fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) -> Headline {
     let outages = &cx.timelines.outages;
     // After a storage failure, Raft may work while writes are refused, so do not claim that there
     // was no outage.
     let is_refusing =
         outages.is_empty() && cause.is_some_and(|cause| cause.is(CauseKind::StorageFailure));
-    let length = (!is_refusing).then(|| lengths::of_outages(cx));
+    let mut length = (!is_refusing).then(|| lengths::of_outages(cx));
+    let all_clear = length.take_if(|_| outages.is_empty());
     let is_unexplained = outages.iter().any(|outage| outage.least_us > 0);
     let no_reason = is_unexplained.then(|| NO_REASON.to_owned());
     let reason = cause.map(|explanation| explanation.summary.clone()).or(no_reason);
@@ -93,7 +123,8 @@ fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) ->
         }
         _ => Some(ending(cx)),
     };
-    [length, reason, state].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    let rest = [length, reason, state].into_iter().flatten().collect::<Vec<_>>().join(" ");
+    Headline { all_clear, rest }
 }
 
 /// Returns the worst state that the run shows. Free text cannot outweigh a test that passed.
@@ -121,7 +152,28 @@ fn health(cx: &RunContext, losses: &[Option<LeaderLoss>], causes: &[Explanation]
     if is_planned { Health::Steady } else { Health::Recovered }
 }
 
-/// Whether the cluster cannot commit at the end of the run.
+/// Whether the log proves that a run which [`is_stuck`] is so as a whole, and to its end.
+///
+/// In a product's log, a minority without a leader proves nothing: the others may have one. Nor does
+/// a long outage, if the server with the last line has just become a follower.
+pub(super) fn proves_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
+    if !cx.has_measured_outages() || causes.iter().any(|explanation| explanation.blocks_writes) {
+        return true;
+    }
+    let last_speaker = cx.log.events[cx.last_event()].server;
+    let mut own =
+        cx.run.events.clone().rev().filter(|event| cx.log.events[*event].server == last_speaker);
+    let is_follower = own.find_map(|event| match (cx.log.events[event].what, cx.detail(event)) {
+        (EventKind::Follow { .. }, _) => Some(true),
+        (EventKind::Timeout { .. } | EventKind::Lead { .. } | EventKind::Crash, _) => Some(false),
+        (_, Some(Detail::PreCandidate { .. })) => Some(false),
+        _ => None,
+    });
+    let lacks_majority = cx.timelines.ongoing_outage().is_some_and(|outage| outage.least_us > 0);
+    lacks_majority && is_follower != Some(true)
+}
+
+/// Whether the servers that the log shows cannot commit at the end of the run.
 fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
     if cx.may_miss_victories && cx.current_leader().is_none() {
         return false;

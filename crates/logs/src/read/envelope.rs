@@ -49,7 +49,7 @@ const TIMES: [&str; 5] = ["ts", "@timestamp", "time", "timestamp", "Time"];
 
 /// The information in a line's collector prefixes.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Envelope<'a> {
+pub(crate) struct Envelope<'a> {
     /// The container, pod, host or file.
     pub source: Option<&'a str>,
     /// The program, in a journal that may hold several.
@@ -77,7 +77,7 @@ pub(crate) fn plain_text(line: &str) -> Cow<'_, str> {
 }
 
 /// Strips the envelope from `whole`, and calls `read` with the inner line and the envelope.
-pub(super) fn open(whole: &str, finder: &mut TimeFinder, read: impl FnOnce(&Line, Envelope)) {
+pub(crate) fn open(whole: &str, finder: &mut TimeFinder, read: impl FnOnce(&Line, Envelope)) {
     let mut envelope = Envelope::default();
     finder.offset_s = 0;
     let text = strip_prefixes(whole, finder, &mut envelope);

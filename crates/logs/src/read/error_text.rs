@@ -4,6 +4,7 @@ use super::envelope;
 use super::line::Line;
 use crate::context::Detail;
 use crate::log::Log;
+use jiff::SignedDuration;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
@@ -105,7 +106,7 @@ fn in_sentence(message: &str) -> Option<&str> {
 }
 
 /// Whether the text begins with the class of a Java exception, such as `java.io.IOException`.
-pub(super) fn is_exception(text: &str) -> bool {
+pub(crate) fn is_exception(text: &str) -> bool {
     let class = text.split([':', ' ']).next().unwrap_or_default();
     let is_class =
         class.contains('.') && (class.ends_with("Exception") || class.ends_with("Error"));
@@ -128,8 +129,8 @@ impl Log {
                 _ => Some(message.to_owned()),
             };
         });
-        // Kafka's fatal line says little. The cause is the exception on the next line.
-        if is_fatal && let Some(next) = self.plain_line(self.events[event].line + 1) {
+        // A Java program's line says little. The cause is the exception on the next line.
+        if let Some(next) = self.plain_line(self.events[event].line + 1) {
             envelope::open(&next, &mut Default::default(), |line, _| {
                 if is_exception(line.text) {
                     text = Some(line.text.to_owned());
@@ -141,5 +142,20 @@ impl Log {
             text.replace_range(text.floor_char_boundary(end - 1).., "…");
         }
         Some(text)
+    }
+
+    /// Returns the time that the event's line reports for a slow operation, in microseconds.
+    pub(crate) fn delay_us(&self, event: usize) -> Option<u64> {
+        let mut delay = None;
+        let whole = self.plain_line(self.events[event].line)?;
+        envelope::open(&whole, &mut Default::default(), |line, _| {
+            let in_field =
+                ["took", "exceeded-duration"].iter().find_map(|name| line.json_field(name));
+            let in_sentence = ["sync duration of ", " timeout for "].iter().find_map(|words| {
+                line.message.split_once(words)?.1.split([',', ')']).next().map(Cow::from)
+            });
+            delay = in_field.or(in_sentence).and_then(|text| text.parse::<SignedDuration>().ok());
+        });
+        delay?.as_micros().try_into().ok()
     }
 }

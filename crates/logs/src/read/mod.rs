@@ -6,7 +6,7 @@
 //! events that they write to an `output`. `stream` holds the little state that spans lines.
 
 pub(crate) mod directory;
-mod envelope;
+pub(crate) mod envelope;
 pub(crate) mod error_text;
 mod files;
 mod limits;
@@ -20,7 +20,6 @@ mod stream;
 pub(crate) mod tester;
 pub(crate) mod time;
 mod unread;
-pub(crate) mod unread_errors;
 mod unsupported;
 mod zone;
 
@@ -45,7 +44,7 @@ pub const FAULTS_KEPT: usize = 100;
 const MAX_LINES: usize = 16_000_000;
 
 /// Longer lines are skipped.
-const MAX_LINE_BYTES: usize = 1 << 20;
+pub(crate) const MAX_LINE_BYTES: usize = 1 << 20;
 
 /// The number of bytes at the start of a file that decide whether it is text.
 const HEAD_BYTES: usize = 1024;

@@ -10,7 +10,7 @@ use super::output::Output;
 use super::time::Clock;
 use crate::context::Format;
 use crate::event::EventKind;
-use crate::log::Fault;
+use crate::log::{FORMATS, Fault};
 use regex::bytes::{RegexSet, RegexSetBuilder};
 use std::sync::LazyLock;
 
@@ -132,11 +132,7 @@ impl Survey {
             None if is_service => "The format of these lines was not recognised".to_owned(),
             None => return None,
         };
-        let why = format!(
-            "{verdict}. Raftbank reads the elections of etcd, HashiCorp Raft (Consul, Nomad, Vault), \
-             raft-rs and KRaft, and the debug output of your own Raft. Other lines need a pattern."
-        );
-        Some(Fault { line, why })
+        Some(Fault { line, why: format!("{verdict}. {FORMATS}") })
     }
 }
 

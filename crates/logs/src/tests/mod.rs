@@ -1,12 +1,12 @@
 //! Tests of the checkers on short logs, and of the handling of unusable or malformed input.
 
 mod assembly;
+mod errors;
 mod go_test;
 mod harness;
 mod limits;
 mod quotes;
 mod students;
-mod unread_errors;
 
 use super::*;
 
@@ -234,7 +234,7 @@ fn unusable_input_gets_a_helpful_error() {
         (b"", "The log is empty."),
         (b" \n\n", "The log is empty."),
         (b"\x1f\x8b\x08\x00\x00", "This is not a text file."),
-        (b"PASS\nok\n", "No line was recognised as a Raft event. A Raft of your own"),
+        (b"PASS\nok\n", "No line was recognised as a Raft event. Raftbank reads the"),
         (
             b"12 RequestVote S1 -> S2 term=4\n",
             "No line was recognised as a Raft event. 'RequestVote' is no keyword",

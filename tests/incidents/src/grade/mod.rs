@@ -11,6 +11,8 @@ mod falsehoods;
 mod omissions;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod unknown_errors;
 
 use crate::cluster::log_name;
 use crate::error::Result;
@@ -21,7 +23,7 @@ use crate::truth::{Interval, Truth};
 use claims::{Aliases, Claims};
 use collection::{Collection, Logs};
 use excerpt::Excerpt;
-use raftbank_logs::{Analysis, CauseKind, Examination, FileSet, Health, Options};
+use raftbank_logs::{Analysis, CauseKind, Examination, FileSet, Options};
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::{fmt, fs};
@@ -93,7 +95,6 @@ impl Grade {
             let mut claims = Claims::new(&analyze(&files)?, &aliases);
             let labelled = |text| format!("{collection}: {text}");
             let slack = Slack::new(product, collection, &claims);
-            excuse_lone_subject(&mut claims, incident, truth);
             if matches!(collection, Collection::Excerpt(_)) {
                 excuse_founding(&mut claims, truth);
             }
@@ -122,22 +123,6 @@ impl fmt::Display for Grade {
         f.write_str(&self.headline)?;
         self.falsehoods.iter().try_for_each(|claim| write!(f, "\n  FALSE: {claim}"))?;
         self.omissions.iter().try_for_each(|fact| write!(f, "\n  MISSING: {fact}"))
-    }
-}
-
-/// Removes the claims that are true of an affected server, if its log is the only one and ends
-/// before it has heard from the others again.
-fn excuse_lone_subject(claims: &mut Claims, incident: Incident, truth: &Truth) {
-    let [server] = claims.speakers[..] else { return };
-    if !truth.subjects.contains(&server) {
-        return;
-    }
-
-    // A server that is cut off is stuck. The last two leaders were observed after the heal.
-    let healed_us = truth.leaders.iter().nth_back(1).map_or(0, |leader| leader.at_us);
-    if incident == Incident::CutForGood || (incident.is_of_network() && claims.span.end < healed_us)
-    {
-        claims.health.retain(|health| *health != Health::Stuck);
     }
 }
 

@@ -9,6 +9,7 @@ use crate::diagnosis::history::{EndKind, Leadership, WarningKind};
 use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement, times};
 use crate::{CauseKind, Detail, Servers, Span, Statement};
+use std::cmp::Reverse;
 use std::mem::discriminant;
 
 /// A non-empty set of leaderships that ended in the same way.
@@ -239,12 +240,14 @@ fn absent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     Some(explanation.advising(advice::AFTER_REPLACEMENT))
 }
 
-/// Explains the latest of these losses around which the leader reported delays.
+/// Explains the latest of these losses around which the leader reported delays, and cites the
+/// longest.
 fn slow(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let (leadership, warning) = group.all.iter().rev().find_map(|(period, leadership, _)| {
         let own = |kind| {
             recent_warnings(cx, period)
-                .find(|warning| warning.kind == kind && warning.server == leadership.leader)
+                .filter(|warning| warning.kind == kind && warning.server == leadership.leader)
+                .min_by_key(|warning| Reverse(cx.log.delay_us(warning.event)))
         };
         Some((leadership, own(WarningKind::SlowDisk).or_else(|| own(WarningKind::Slow))?))
     })?;

@@ -6,12 +6,20 @@ use crate::context::Failure;
 use crate::diagnosis::history::{Warning, WarningKind};
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
 use crate::read::time::SECOND_US;
-use crate::{CauseKind, Format, Servers, Statement};
+use crate::{CauseKind, Detail, Format, Servers, Span, Statement};
 use raftbank_text::plural;
 use std::collections::BTreeMap;
 
 /// A cause lists at most this many membership changes, the latest ones.
 const CHANGES_SHOWN: usize = 3;
+
+/// The errors of Go, Java and the C library for a host name without an address.
+const UNRESOLVED: [&str; 4] = [
+    "no such host",
+    "UnknownHostException",
+    "UnresolvedAddressException",
+    "Name or service not known",
+];
 
 /// Adds the stated causes, and the error messages of those already found.
 pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
@@ -40,7 +48,7 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
 
     // Slowness ranks last, and late heartbeats count only if nothing else was found.
     if !found.iter().any(|explanation| explanation.is(CauseKind::SlowServer)) {
-        let slow = |warning, what| latest(cx, warning, CauseKind::SlowServer, what);
+        let slow = |warning, what| worst(cx, warning, CauseKind::SlowServer, what);
         let mut report = slow(WarningKind::SlowDisk, "reported a slow disk");
         if report.is_none() && found.is_empty() {
             report = slow(WarningKind::Slow, "reported late heartbeats");
@@ -48,9 +56,9 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
         found.extend(report.map(|explanation| explanation.ranked_as(CauseKind::PlannedTransfer)));
     }
     let clock = "reported that a peer's clock differs";
-    found.extend(latest(cx, WarningKind::ClockDifference, CauseKind::ClockDifference, clock));
+    found.extend(worst(cx, WarningKind::ClockDifference, CauseKind::ClockDifference, clock));
     let snapshot = "reported a failed snapshot";
-    found.extend(latest(cx, WarningKind::SnapshotFailed, CauseKind::SnapshotFailed, snapshot));
+    found.extend(worst(cx, WarningKind::SnapshotFailed, CauseKind::SnapshotFailed, snapshot));
 
     // A removed server is expected not to be a voter.
     if cx.run.speakers.is_subset(removed(cx)) {
@@ -128,16 +136,24 @@ fn with_error(cx: &RunContext, clause: &str, event: usize) -> Statement {
 fn quote_error(cx: &RunContext, explanation: &mut Explanation) {
     let cause = &mut explanation.cause;
     let cited = cause.shown.iter().flat_map(|statement| statement.events.iter().copied());
-    let mut failures = cited.filter_map(|event| Some((event, cx.log.contexts()[event].failure?)));
-    let is_about_peer = matches!(cause.kind, CauseKind::Unanswered | CauseKind::Unreachable);
-    match failures.next() {
-        // A certificate error shows that the peer is running, and `certificate` reports it as a
-        // cause of its own.
-        Some((_, Failure::Certificate)) => explanation.is_symptom = true,
-        Some((event, _)) if is_about_peer => {
-            cause.shown.push(with_error(cx, "The error was", event))
+    let mut failed =
+        cited.filter(|event| matches!(cx.detail(*event), Some(Detail::Unreachable { .. })));
+    let Some((event, error)) = failed.find_map(|event| Some((event, cx.log.error_text(event)?)))
+    else {
+        return;
+    };
+    // A certificate error shows that the peer is running, and `certificate` reports it as a cause
+    // of its own.
+    if cx.log.contexts()[event].failure == Some(Failure::Certificate) {
+        explanation.is_symptom = true;
+    } else if matches!(cause.kind, CauseKind::Unanswered | CauseKind::Unreachable) {
+        let citing = cause.shown.iter().take_while(|shown| !shown.events.contains(&event)).count();
+        cause.shown.insert(citing + 1, with_error(cx, "The error was", event));
+        if UNRESOLVED.iter().any(|sign| error.contains(sign)) {
+            cause.next_step = "The peer's name does not resolve. Check its spelling in the \
+                               configuration, and the DNS."
+                .to_owned();
         }
-        _ => {}
     }
 }
 
@@ -185,14 +201,13 @@ fn quota(cx: &RunContext) -> Option<Explanation> {
 }
 
 fn storage(cx: &RunContext) -> Option<Explanation> {
-    let report = |warning, what| latest(cx, warning, CauseKind::StorageFailure, what);
+    let report = |warning, what| worst(cx, warning, CauseKind::StorageFailure, what);
     report(WarningKind::DiskFull, "reported a full disk")
         .or_else(|| report(WarningKind::StorageFailure, "reported a storage failure"))
 }
 
 fn fatal(cx: &RunContext) -> Option<Explanation> {
-    let fatal =
-        latest(cx, WarningKind::Fatal, CauseKind::FatalError, "stopped with a fatal error")?;
+    let fatal = worst(cx, WarningKind::Fatal, CauseKind::FatalError, "stopped with a fatal error")?;
     // etcd may panic while it stops after its removal. If every crash is such a one, it ranks last.
     let follows_removal = |crash: &Warning| {
         let mut removals = cx.history.warnings_of(WarningKind::Removed(crash.server));
@@ -204,8 +219,8 @@ fn fatal(cx: &RunContext) -> Option<Explanation> {
     Some(Explanation { rank: u8::MAX, ..fatal.advising("Nothing, if its removal was intended.") })
 }
 
-/// Reports the warnings of one kind, and quotes the latest.
-fn latest(
+/// Reports the warnings of one kind. It quotes the one with the longest delay, or else the latest.
+fn worst(
     cx: &RunContext,
     warning: WarningKind,
     kind: CauseKind,
@@ -213,13 +228,22 @@ fn latest(
 ) -> Option<Explanation> {
     let all = cx.history.warnings_of(warning);
     let last = all.clone().next_back()?;
+    let has_delays = matches!(warning, WarningKind::SlowDisk | WarningKind::Slow);
+    let delay_us = |report: &Warning| has_delays.then(|| cx.log.delay_us(report.event)).flatten();
+    let quoted = all.clone().max_by_key(|report| delay_us(report))?;
     let summary =
         format!("{} {what}.", cx.names(all.clone().map(|warning| warning.server).collect()));
+
     // One crash may print several fatal lines.
-    let count =
-        all.filter(|report| report.server == last.server && warning != WarningKind::Fatal).count();
-    let clause = format!("{} {what}{}", cx.name(last.server), repeatedly(count));
+    let count = all
+        .filter(|report| report.server == quoted.server && warning != WarningKind::Fatal)
+        .count();
+    let mut clause = format!("{} {what}{}", cx.name(quoted.server), repeatedly(count));
+    if let Some(delay_us) = delay_us(quoted) {
+        let delay = plural(count, "delay", "longest delay");
+        clause += &format!("; the {delay} was {}", Span(delay_us));
+    }
     let is_current = cx.period_at(last.event).next.is_none() || cx.stopped().contains(last.server);
-    let shown = vec![with_error(cx, &clause, last.event)];
+    let shown = vec![with_error(cx, &clause, quoted.event)];
     Some(Explanation::new(cx, kind, summary, shown).current_if(is_current))
 }

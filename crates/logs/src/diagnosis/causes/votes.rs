@@ -159,8 +159,29 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let down: Servers = down.filter(|peer| silent.contains(*peer)).collect();
     shown.extend(super::members::stops(cx, down, requests[1]));
 
-    let summary = format!("{asked}; {outcome}.");
+    let mut summary = format!("{asked}; {outcome}.");
+    if let Some(event) = sign_of_two_voters(cx, tallies) {
+        let name = cx.name(tallies[0].campaign.candidate);
+        let text =
+            format!("As far as {name} knows, there are two members, so a majority needs both.");
+        summary = format!("{summary} {text}");
+        shown.push(statement(text, [event]));
+    }
     Explanation::new(cx, CauseKind::Unanswered, summary, shown)
+}
+
+/// Returns the evidence that a product's cluster has two voters, as after `etcdctl member add` on a
+/// single server: a list of them, or a whole campaign with one request. A candidate asks every voter.
+fn sign_of_two_voters(cx: &RunContext, tallies: &[Tally]) -> Option<usize> {
+    if !cx.is_production() || cx.run.servers.len() != 2 {
+        return None;
+    }
+    if let Some(&(event, voters)) = cx.history.configurations.last() {
+        return (voters.len() == 2).then_some(event);
+    }
+    let campaigns = tallies.iter().map(|tally| tally.campaign);
+    let mut whole = campaigns.filter(|campaign| campaign.is_own && campaign.is_over);
+    whole.find_map(|campaign| campaign.request.filter(|request| *request > campaign.begin))
 }
 
 /// Explains refused votes. `reason` is `None` if the log shows that there was no valid reason.

@@ -68,8 +68,8 @@ fn the_checks_behind_an_all_clear_are_counted() {
 }
 
 #[test]
-fn one_candidate_beside_a_calm_server_is_not_a_stuck_cluster() {
-    assert_eq!(diagnose(&[CAMPAIGNS]).health, Health::Stuck);
+fn one_candidate_is_not_a_stuck_cluster() {
+    assert_eq!(diagnose(&[CAMPAIGNS]).health, Health::Unknown);
     let both = analyze(&[CAMPAIGNS, &[(22_200, "rafthttp: peer a1 became inactive")]]);
     assert_eq!((both.diagnoses[0].health, both.outcome), (Health::Unknown, Outcome::Holds));
 }

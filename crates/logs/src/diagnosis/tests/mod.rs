@@ -434,7 +434,7 @@ fn an_empty_start_after_a_term_is_a_lost_disk() {
 }
 
 #[test]
-fn an_excerpt_with_repeated_pre_votes_is_stuck() {
+fn an_excerpt_with_repeated_pre_votes_speaks_only_of_its_server() {
     let mut lines = vec![(1, "raft.node: a1 elected leader b2 at term 7")];
     for second in [10, 12, 14] {
         lines.extend([
@@ -446,7 +446,7 @@ fn an_excerpt_with_repeated_pre_votes_is_stuck() {
     check(
         &etcd(&lines),
         expect![[r#"
-            stuck: The log reader cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times; no answer was recognised.
+            unknown: The log reader cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times; no answer was recognised.
             - b2 led term 7, according to a1.
             - a1 stopped following b2.
             - a1 asked for pre-votes 3 times in 4 s, which leaves the term at 7.

@@ -60,6 +60,11 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> Option<Format> {
     out.product
 }
 
+/// Whether one of the formats knows the line's message, with or without an event for it.
+pub(crate) fn has_rule(line: &Line) -> bool {
+    TABLE.find_map(line, |_, rule, found| (rule.parse)(found, &mut Output::default())).is_some()
+}
+
 /// Whether the line looks like those of a server that is known to print this format. Other
 /// programs use the same loggers, so this alone identifies no format.
 pub(crate) fn has_style(line: &Line, format: Format) -> bool {

@@ -16,6 +16,7 @@ const RUNS_MAX: usize = 5_000;
 const SUSPICIONS_MAX: usize = 3;
 const FAULTS_MAX: usize = 3;
 const NOTICES_MAX: usize = 20;
+const ERRORS_MAX: usize = 20;
 
 /// The fewest bytes of a headline that are shown large.
 const TITLE_MIN: usize = 20;
@@ -103,6 +104,7 @@ impl Sidebar {
         let mut sidebar = Self::common(analysis);
         sidebar.headline.extend(analysis.report.log.unusable().map(|why| why.to_string()));
         sidebar.add_tester_findings(analysis, &tester::findings(analysis, None), false);
+        sidebar.add_errors(analysis);
         sidebar
     }
 
@@ -177,7 +179,10 @@ impl Sidebar {
             || reported.first().is_some_and(|first| first.next_step.is_some());
         let advice_title = if has_advice { "What else to look at" } else { NEXT_STEP };
         // Faults that `raftbank test` injected call for no advice.
-        sidebar.add_diagnosis(log, diagnosis, focus.failure.is_none().then_some(advice_title));
+        sidebar.add_causes(log, diagnosis, focus.failure.is_none().then_some(advice_title));
+        sidebar.add_errors(analysis);
+        let headline = (diagnosis.headline != sidebar.headline).then(|| diagnosis.headline.clone());
+        sidebar.add("What happened", headline, evidence(log, &diagnosis.account));
         for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
             let text =
                 format!("{} This is not proof: {}.", suspicion.finding.text, suspicion.reason);
@@ -206,31 +211,31 @@ impl Sidebar {
         }
     }
 
-    /// Adds the diagnosis, with its advice on next steps if that has a title.
-    fn add_diagnosis(
-        &mut self,
-        log: &Log,
-        diagnosis: &Diagnosis,
-        advice_title: Option<&'static str>,
-    ) {
-        let evidence = |statements: &[Statement]| {
-            let evidence = statements.iter().map(|statement| Evidence {
-                text: statement.text.clone(),
-                is_quote: false,
-                source: statement.events.first().map(|event| source(log, *event)),
-            });
-            evidence.collect()
-        };
+    /// Adds the diagnosis's causes, with their advice on next steps if that has a title.
+    fn add_causes(&mut self, log: &Log, diagnosis: &Diagnosis, advice_title: Option<&'static str>) {
         for (position, cause) in diagnosis.causes.iter().enumerate() {
             let title = if position == 0 { "The logs show" } else { "They also show" };
-            self.add(title, None, evidence(&cause.shown));
+            self.add(title, None, evidence(log, &cause.shown));
             self.add("That suggests", cause.suggests.clone(), Vec::new());
             if let Some(title) = advice_title {
                 self.add(title, Some(cause.next_step.clone()), Vec::new());
             }
         }
-        let headline = (diagnosis.headline != self.headline).then(|| diagnosis.headline.clone());
-        self.add("What happened", headline, evidence(&diagnosis.account));
+    }
+
+    /// Quotes each kind of error that the diagnosis does not explain.
+    fn add_errors(&mut self, analysis: &Analysis) {
+        let errors = &analysis.unexplained_errors;
+        let quotes = errors.iter().take(ERRORS_MAX).map(|error| {
+            let times = thousands(error.count as u64);
+            let location = cite::location(&analysis.report.log, error.line);
+            let text = format!("{times}× {} ({location})", error.text);
+            Evidence { text, is_quote: true, source: None }
+        });
+        self.add("Unexplained errors", None, quotes.collect());
+        if let Some(more @ 1..) = errors.len().checked_sub(ERRORS_MAX) {
+            self.notices.push(format!("Not shown: {} of error.", count(more, "more kind")));
+        }
     }
 
     /// Replaces server IDs by the diagram's labels, except in quoted lines.
@@ -248,6 +253,15 @@ impl Sidebar {
             }
         }
     }
+}
+
+fn evidence(log: &Log, statements: &[Statement]) -> Vec<Evidence> {
+    let evidence = statements.iter().map(|statement| Evidence {
+        text: statement.text.clone(),
+        is_quote: false,
+        source: statement.events.first().map(|event| source(log, *event)),
+    });
+    evidence.collect()
 }
 
 fn source(log: &Log, event: usize) -> Source {

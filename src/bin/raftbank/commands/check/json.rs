@@ -48,6 +48,9 @@ pub(super) fn render(analysis: &Analysis) -> String {
         "unread": list(log.unread_shapes(), |shape| {
             with(with(place(log, shape.line), "shape", &*shape.template), "count", shape.count)
         }),
+        "unexplained_errors": list(&analysis.unexplained_errors, |error| {
+            with(with(place(log, error.line), "text", &*error.text), "count", error.count)
+        }),
         "notices": log.notices(), "unsupported": log.unsupported(),
         "time_zone": log.time_zone().map(|zone| zone.to_string()),
     });

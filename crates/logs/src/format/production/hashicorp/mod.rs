@@ -342,8 +342,7 @@ fn higher_term(found: &Match, out: &mut Output) -> Option<()> {
 
 /// Accepts a line of the library's logger without emitting an event.
 fn ignore(found: &Match, _: &mut Output) -> Option<()> {
-    let rest = after_level(found.before)?;
-    require(rest.is_empty() || rest.starts_with("raft: "))
+    require(is_hclog(found) || after_level(found.before)?.starts_with("raft: "))
 }
 
 fn not_a_voter(_: &Match, out: &mut Output) -> Option<()> {

@@ -64,9 +64,6 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("adding server", server_name),
     rule("removing server", server_name),
     rule(" LAN server", server_name),
-    rule("serf: EventMember{}: {*} {*}", |found, out| {
-        gossip_name(found, found.text(2), found.text(1), out)
-    }),
     rule("failed to commit logs", storage_failed),
     rule("failed to append to logs", storage_failed),
     rule("failed to persist vote", storage_failed),
@@ -129,7 +126,7 @@ fn server_name(found: &Match, out: &mut Output) -> Option<()> {
     gossip_name(found, rest.split_once(')')?.0.trim_start_matches("tcp/"), name, out)
 }
 
-/// Records the name of an address or a host. Nomad appends the region to it, and Consul's WAN pool
+/// Records the name of an address. Nomad appends the region to it, and Consul's WAN pool
 /// the datacenter.
 fn gossip_name(found: &Match, address: &str, name: &str, out: &mut Output) -> Option<()> {
     let logger = logger(found.line)?;

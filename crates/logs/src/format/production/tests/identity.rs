@@ -71,7 +71,7 @@ fn swapped_addresses_are_not_merged() {
 }
 
 #[test]
-fn gossip_names_the_servers() {
+fn gossip_names_an_address_but_not_a_host() {
     check(
         r#"[INFO]  raft: initial configuration: index=1 servers="[{Voter 1 a:1} {Voter 2 a:2} {Voter 3 c:1}]"
         [INFO]  raft: entering follower state: follower="Node at a:1 [Follower]"
@@ -79,7 +79,7 @@ fn gossip_names_the_servers() {
         [INFO]  agent.server: Adding LAN server: server="y (Addr: tcp/a:2) (DC: dc1)"
         [INFO]  nomad: serf: EventMemberFailed: z.global c
         [INFO]  agent.server: New leader elected: payload=y"#,
-        &["x", "y", "z"],
+        &["c:1", "x", "y"],
         &["a:1", "a:2", "c:1"],
     );
 }

@@ -7,6 +7,7 @@
 
 mod coverage;
 mod diagnosis;
+mod errors;
 mod quote;
 mod verdict;
 
@@ -15,6 +16,9 @@ use raftbank::logs::{Analysis, Outcome};
 /// The size of the screen that the default report should fit.
 const ROWS: usize = 30;
 const COLUMNS: usize = 120;
+
+/// The most kinds of unexplained errors in the default report, however tight its [`Limits`] are.
+const ERRORS_SHOWN: usize = 5;
 
 /// The most items of each kind that a report shows. The first violation's proof is never cut.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,6 +69,8 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
     if let Some(run) = analysis.main_run() {
         paragraphs.extend(diagnosis::paragraphs(analysis, run, limits));
     }
+    let errors_shown = if limits == FULL { usize::MAX } else { ERRORS_SHOWN };
+    paragraphs.push(errors::paragraph(analysis, errors_shown));
     paragraphs.extend(verdict::suspicions(analysis, limits));
     paragraphs.extend(analysis.recording_advice.iter().map(|advice| format!("{advice}\n")));
 
