@@ -2,7 +2,7 @@
 
 use crate::context::{Context, Format, Servers};
 use crate::event::{Event, Server};
-use crate::read::{Shape, TimeZone, plain_text, trim};
+use crate::read::{Shape, TimeZone, is_summary, plain_text, trim};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -314,9 +314,10 @@ impl Log {
         // Only the author of a Raft can change what it prints, and a test is the sign of one.
         let advice =
             format!("{NO_EVENT} A Raft of your own can print '000412 VOTE S1 -> S2 term=4'.");
-        let is_tested = !self.tests.is_empty() && self.unknown_words.is_empty();
+        let mut lines = (1..=self.line_count() as u32).filter_map(|number| self.line(number));
+        let is_tested = !self.tests.is_empty() || lines.any(|line| is_summary(&line));
         let fault = self.unsupported.as_ref().or(self.faults.first()).cloned();
-        fault.or(whole(advice).filter(|_| is_tested))
+        fault.or(whole(advice).filter(|_| is_tested && self.unknown_words.is_empty()))
     }
 
     /// Asks for one record on each line, if some are spread over several, as `jq` prints them.

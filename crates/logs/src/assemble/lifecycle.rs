@@ -40,18 +40,30 @@ pub(super) fn refine(lane: &[u32], records: &mut Records) {
 /// Drops a start that only repeats the one just before it, with no sign of a new process between
 /// them. An early SwarmKit printed its state twice.
 fn drop_repeated_starts(lane: &[u32], records: &mut Records) {
+    // The last start, while nothing but the state that a start prints has followed it.
     let mut start: Option<u32> = None;
+    let mut repeated_line = None;
+    let mut role = None;
     for &position in lane {
-        let (event, context) = records.at(position);
+        let (&event, context) = records.at(position);
         let is_repeated = start.map(|start| records.at(start)).is_some_and(|(first, printed)| {
             first.what == event.what && elapsed_us(printed, context) <= SECOND_US
         });
         match event.what {
-            _ if is_repeated => records.events[position as usize].what = EventKind::Note,
-            EventKind::Start { .. } => start = Some(position),
-            // These are parts of the state that a start prints.
-            EventKind::Follow { .. } | EventKind::Commit { .. } => {}
+            _ if is_repeated => repeated_line = Some(event.line),
+            EventKind::Start { .. } => {
+                start = Some(position);
+                role = None;
+            }
+            // The role is printed before the start, and the commit index on its line.
+            EventKind::Follow { .. } => role = Some(position),
+            EventKind::Commit { .. } => {}
             _ => start = None,
+        }
+        if repeated_line == Some(event.line) {
+            for dropped in role.take().into_iter().chain([position]) {
+                records.events[dropped as usize].what = EventKind::Note;
+            }
         }
     }
 }

@@ -27,6 +27,7 @@ pub(crate) use envelope::plain_text;
 pub use files::{FileSet, Options};
 pub(crate) use records::Records;
 pub use unread::Shape;
+pub(crate) use unread::is_summary;
 pub use zone::TimeZone;
 
 use crate::assemble;

@@ -198,7 +198,7 @@ fn without_header(mut message: &str) -> &str {
 }
 
 /// Whether the line is one of `go test`'s closing summary lines.
-fn is_summary(text: &str) -> bool {
+pub(crate) fn is_summary(text: &str) -> bool {
     let openings = ["ok  ", "ok\t", "FAIL\t", "FAIL  ", "exit status "];
     matches!(text, "PASS" | "FAIL" | "ok")
         || openings.iter().any(|opening| text.starts_with(opening))

@@ -230,11 +230,12 @@ fn utf16_from_powershell_is_read() {
 
 #[test]
 fn unusable_input_gets_a_helpful_error() {
-    let cases: [(&[u8], &str); 6] = [
+    let cases: [(&[u8], &str); 7] = [
+        (b"connection lost\n", "No line was recognised as a Raft event. Raftbank reads the"),
         (b"", "The log is empty."),
         (b" \n\n", "The log is empty."),
         (b"\x1f\x8b\x08\x00\x00", "This is not a text file."),
-        (b"PASS\nok\n", "No line was recognised as a Raft event. Raftbank reads the"),
+        (b"PASS\nok\n", "No line was recognised as a Raft event. A Raft of your own"),
         (
             b"12 RequestVote S1 -> S2 term=4\n",
             "No line was recognised as a Raft event. 'RequestVote' is no keyword",

@@ -80,7 +80,7 @@ fn gossip_names_an_address_but_not_a_host() {
         [INFO]  nomad: serf: EventMemberFailed: z.global c
         [INFO]  agent.server: New leader elected: payload=y"#,
         &["c:1", "x", "y"],
-        &["a:1", "a:2", "c:1"],
+        &["c:1", "a:1", "a:2"],
     );
 }
 
