@@ -5,13 +5,11 @@ use crate::decode::CONTAINER_BYTES_MAX;
 use crate::file::{self, Extract, Kind};
 use crate::folders::SEPARATORS;
 use crate::row::one_line;
-use crate::{DecodeError, zip_directory};
+use crate::zip_entry::Name;
+use crate::{DecodeError, zip_entry};
 use raftbank_input::InputError;
-use std::collections::BTreeSet;
-use std::io::{Cursor, Read};
-use zip::ZipArchive;
-use zip::read::read_zipfile_from_stream_with_compressed_size;
-use zip::result::{ZipError, ZipResult};
+use rawzip::{ZipArchive, ZipSliceArchive};
+use std::io::{self, Read};
 
 /// The most bytes of text in one ZIP file, or in a folder that the page reads.
 pub const UNPACKED_BYTES_MAX: usize = 32 << 20;
@@ -102,41 +100,14 @@ impl Unpacker {
             }
             return Ok(());
         }
-        match open(bytes) {
-            Ok(archive) => self.add_entries(path, archive, depth)?,
+        let archive = open(bytes);
+        match archive.as_ref().map_err(Clone::clone).and_then(submitted) {
+            Ok(entries) => {
+                for (name, entry) in entries {
+                    self.add_entry(path, &name, entry, depth)?;
+                }
+            }
             Err(why) => self.add_unreadable(path, why),
-        }
-        Ok(())
-    }
-
-    fn add_entries(
-        &mut self,
-        path: &str,
-        mut archive: ZipArchive<Cursor<&[u8]>>,
-        depth: usize,
-    ) -> Result<(), LimitExceeded> {
-        let mut listed = BTreeSet::new();
-        for index in 0..archive.len() {
-            listed.extend(archive.by_index_raw(index).map(|entry| entry.central_header_start()));
-            let name = entry_name(&mut archive, index);
-            self.add_entry(path, &name, archive.by_index(index), depth)?;
-        }
-
-        // Of the entries that have one name, the library lists only the last.
-        let first_record = archive.central_directory_start();
-        let archive_start = archive.offset();
-        let listed_count = archive.len();
-        let mut file = archive.into_inner();
-        let records = zip_directory::records(file.get_ref(), first_record);
-        let unlisted_count = records.len().saturating_sub(listed_count);
-        for record in
-            records.iter().filter(|record| !listed.contains(&record.position)).take(unlisted_count)
-        {
-            file.set_position(archive_start + record.entry_position);
-            let entry =
-                read_zipfile_from_stream_with_compressed_size(&mut file, record.compressed_bytes);
-            let entry = entry.and_then(|entry| entry.ok_or(ZipError::FileNotFound));
-            self.add_entry(path, &record.name, entry, depth)?;
         }
         Ok(())
     }
@@ -144,15 +115,12 @@ impl Unpacker {
     fn add_entry(
         &mut self,
         archive: &str,
-        name: &str,
-        entry: ZipResult<impl Read>,
+        name: &Name,
+        entry: io::Result<impl Read>,
         depth: usize,
     ) -> Result<(), LimitExceeded> {
-        if !is_submitted(name) {
-            return Ok(());
-        }
         // The sizes that a ZIP file states can be false, so the limit is on what is read.
-        let bytes = entry.map_err(std::io::Error::from).and_then(|entry| {
+        let bytes = entry.and_then(|entry| {
             let mut entry = entry.take(self.room as u64);
             let bytes = file::read_needed(&mut entry);
             self.room = entry.limit() as usize;
@@ -161,10 +129,14 @@ impl Unpacker {
         if self.room == 0 {
             return Err(LimitExceeded);
         }
-        let path = one_line(&format!("{archive}/{name}"));
+        let path = one_line(&format!("{archive}/{}", name.path));
+        let first = self.files.len();
         match bytes {
             Ok(bytes) => self.add(&path, &bytes, depth + 1)?,
             Err(error) => self.add_unreadable(&path, DecodeError::Archive(error.to_string())),
+        }
+        for file in &mut self.files[first..] {
+            file.note = file.note.or(name.note);
         }
         if self.text_bytes > UNPACKED_BYTES_MAX || self.files.len() > FILES_MAX {
             return Err(LimitExceeded);
@@ -177,30 +149,35 @@ impl Unpacker {
     }
 }
 
-fn open(bytes: &[u8]) -> Result<ZipArchive<Cursor<&[u8]>>, DecodeError> {
+fn open(bytes: &[u8]) -> Result<ZipSliceArchive<&[u8]>, DecodeError> {
     // The caller has stopped reading a longer file, which would then seem damaged.
     if bytes.len() > CONTAINER_BYTES_MAX {
         return Err(DecodeError::TooLong);
     }
-    let damaged =
-        |_| DecodeError::Archive("it is incomplete or damaged. Download it again".to_owned());
-    let archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
-    if archive.file_names().any(|name| DOCUMENT_ENTRIES.contains(&name)) {
+    ZipArchive::from_slice(bytes).map_err(|_| damaged())
+}
+
+/// Returns the entries that somebody has submitted: not folders, and not the system's own files.
+/// Each is opened only when its turn comes.
+fn submitted<'a>(
+    archive: &'a ZipSliceArchive<&'a [u8]>,
+) -> Result<impl Iterator<Item = (Name, io::Result<impl Read + 'a>)> + 'a, DecodeError> {
+    let records: Vec<_> = archive.entries().collect::<Result<_, _>>().map_err(|_| damaged())?;
+    if (records.len() as u64) < archive.entries_hint() {
+        return Err(damaged());
+    }
+    let mut entries: Vec<_> =
+        records.into_iter().map(|record| (zip_entry::name(&record), record)).collect();
+    if entries.iter().any(|(name, _)| DOCUMENT_ENTRIES.contains(&&*name.path)) {
         return Err(DecodeError::Zip);
     }
-    if !archive.file_names().any(is_submitted) {
+    entries.retain(|(name, _)| !name.path.ends_with(SEPARATORS) && !is_hidden(&name.path));
+    if entries.is_empty() {
         return Err(InputError::Empty.into());
     }
-    Ok(archive)
+    Ok(entries.into_iter().map(|(name, record)| (name, zip_entry::open(archive, &record))))
 }
 
-fn is_submitted(name: &str) -> bool {
-    !name.ends_with(SEPARATORS) && !is_hidden(name)
-}
-
-/// Returns an entry's path. Many programs write it in UTF-8 without saying so.
-fn entry_name(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> String {
-    let raw = archive.by_index_raw(index).ok().map(|entry| entry.name_raw().to_vec());
-    let as_utf8 = raw.and_then(|raw| String::from_utf8(raw).ok());
-    as_utf8.unwrap_or_else(|| archive.name_for_index(index).unwrap_or_default().to_owned())
+fn damaged() -> DecodeError {
+    DecodeError::Archive("it is incomplete or damaged. Download it again".to_owned())
 }

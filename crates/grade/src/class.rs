@@ -8,8 +8,8 @@ use crate::read::{self, Found};
 use crate::row::one_line;
 use crate::work::Link;
 use crate::{
-    Entry, GradeError, GradedLesson, QuestionTally, Row, State, Table, Verdict, cost, questions,
-    repeats, sheet,
+    Entry, GradeError, GradedLesson, QuestionTally, Row, State, Table, Verdict, cost, names,
+    platform, questions, repeats, sheet,
 };
 use std::collections::VecDeque;
 
@@ -40,19 +40,23 @@ impl Class {
     /// If it is a path, the files of one student's folder become one submission.
     pub fn add(&mut self, source: &str, text: &str) {
         let reading = read::read(text);
+        if source.ends_with(platform::METADATA_FILE) && !reading.has_work() {
+            return self.remarks.push(one_line(&format!("{source} is Gradescope's own file.")));
+        }
         if reading.found.is_empty() {
             self.add_unreadable(source, "it is empty");
         }
         let first = self.links.len();
-        for (submission, Found { line, link, cells, has_one_author, is_quoted, .. }) in
-            reading.found
-        {
+        for (submission, found) in reading.found {
+            let Found { line, link, cells, has_one_author, is_quoted, unread_attachments, .. } =
+                found;
             let added = self.push(&format!("{source}:{line}"), link.map_err(|why| why.to_string()));
             // Without a sender, there is nobody whom a quoted link could be mistaken for.
             added.is_quoted = is_quoted && !cells.is_empty();
             added.row.cells = cells;
             added.submission = first + submission;
             added.has_one_author = has_one_author;
+            added.unread_attachments = unread_attachments;
         }
         let remarks = reading.remarks.iter().map(|remark| one_line(&format!("{source}: {remark}")));
         self.remarks.extend(remarks);
@@ -179,6 +183,7 @@ impl Class {
             submission: position,
             has_one_author: true,
             is_quoted: false,
+            unread_attachments: Vec::new(),
         });
         &mut self.links[position]
     }
@@ -189,7 +194,7 @@ impl Class {
         match link.open() {
             Ok(contents) => {
                 let cost = 1 + contents.bytes as u64 / cost::BYTES_PER_STEP;
-                self.links[row].row.name = one_line(&contents.name);
+                self.links[row].row.name = one_line(&names::composed(&contents.name));
                 self.open.push_back((row, Marking::new(contents, &mut self.lessons)));
                 cost
             }

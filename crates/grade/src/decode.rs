@@ -11,7 +11,7 @@ pub(crate) const CONTAINER_BYTES_MAX: usize = 512 << 20;
 #[non_exhaustive]
 pub enum DecodeError {
     #[error(
-        "it is a workbook or a document (.xlsx, .ods, .docx), or another kind of ZIP file. Save it as CSV or text, or unpack it"
+        "it is a document or a workbook (.docx, .xlsx, .ods), or another kind of ZIP file. Open it, and copy the link into a text file, or save a table as CSV"
     )]
     Zip,
     #[error(

@@ -1,5 +1,6 @@
 //! The reasons why work cannot be graded.
 
+use crate::DecodeError;
 use raftbank_engine::scenario::{HandInError, ScenarioError, SubmissionError};
 use raftbank_sim::sim::run::link::LinkError;
 
@@ -11,6 +12,9 @@ pub enum GradeError {
     NotALink(String),
     #[error("it has no link")]
     NoLink,
+    /// A mail has no link in its text, and this attachment may have one.
+    #[error("its attachment {name} could not be searched for a link: {why}")]
+    Attachment { name: String, why: DecodeError },
     #[error("'{0}' looks like a part of a link. Ask for the whole link again")]
     Piece(String),
     #[error("it names no lesson. It was cut, or leads to another part of the page")]

@@ -1,11 +1,11 @@
 //! Tells from their paths which files are one student's.
 //!
-//! A course platform writes the student's account into the path. Any other folder may just as well
+//! A course platform gives the student's account (see `platform`). Any other folder may just as well
 //! hold a group, so it needs evidence: its links give at most one name, and either it bears that
 //! name, or most folders beside it are like it.
 
 use crate::link_row::{LinkRow, Student};
-use raftbank_engine::scenario::HandIn;
+use crate::{names, platform};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const SEPARATORS: [char; 2] = ['/', '\\'];
@@ -14,11 +14,11 @@ pub(crate) const SEPARATORS: [char; 2] = ['/', '\\'];
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Folder<'a> {
     /// The path of the folder around it.
-    parent: &'a str,
+    pub parent: &'a str,
     /// The student, as the path names them.
     pub owner: &'a str,
     /// The student's number on the platform.
-    account: Option<&'a str>,
+    pub account: Option<&'a str>,
 }
 
 /// The people whose work is in a folder, or below it.
@@ -40,13 +40,13 @@ struct Siblings {
 /// Returns the student's folder of each link, if it is in one.
 pub(crate) fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
     let mut folders: BTreeMap<Folder, Authors> = BTreeMap::new();
-    for link in links {
-        let account = of_platform(&link.row.source);
+    let accounts = platform::accounts(links);
+    for (link, account) in links.iter().zip(&accounts) {
         for folder in folders_around(&link.row.source) {
             let authors = folders.entry(folder).or_default();
             authors.students.extend(link.student());
             authors.senders.extend(Some(&*link.row.cells).filter(|cells| !cells.is_empty()));
-            authors.accounts.extend(account);
+            authors.accounts.extend(*account);
         }
     }
 
@@ -63,13 +63,13 @@ pub(crate) fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
     let is_a_students = |folder: &Folder| {
         let authors = &folders[folder];
         let siblings = &parents[folder.parent];
-        let bears_name =
-            authors.students.contains(&Student::Named(HandIn::comparable_name(folder.owner)));
+        let bears_name = authors.students.contains(&Student::Named(names::loose_key(folder.owner)));
         authors.is_at_most_one() && (bears_name || siblings.personal > siblings.shared.max(1))
     };
     let paths = links.iter().map(|link| &link.row.source);
     paths
-        .map(|path| of_platform(path).or_else(|| folders_around(path).find(is_a_students)))
+        .zip(accounts)
+        .map(|(path, account)| account.or_else(|| folders_around(path).find(is_a_students)))
         .collect()
 }
 
@@ -90,43 +90,15 @@ impl Authors<'_> {
 /// Returns the folders and ZIP files in a path, from the outermost.
 fn folders_around(path: &str) -> impl Iterator<Item = Folder<'_>> {
     let folders = path.rsplit_once(SEPARATORS).map(|(folders, _file)| folders);
-    folders.into_iter().flat_map(names).map(|(parent, owner)| Folder {
+    folders.into_iter().flat_map(names_in).map(|(parent, owner)| Folder {
         parent,
         owner,
         account: None,
     })
 }
 
-fn of_platform(path: &str) -> Option<Folder<'_>> {
-    names(path).find_map(|(parent, name)| {
-        let (owner, account) = of_moodle(name).or_else(|| of_canvas(parent, name))?;
-        Some(Folder { parent, owner, account: Some(account) })
-    })
-}
-
-/// Reads the student and the account in `Ada King_101_assignsubmission_file`.
-fn of_moodle(name: &str) -> Option<(&str, &str)> {
-    name.split_once("_assignsubmission_")?.0.rsplit_once('_')
-}
-
-/// Reads them in `kingada_LATE_101_5001_link.txt`. Other files have such names too, so it must be
-/// in Canvas's `submissions.zip`. With anonymous grading, the name begins like `anon_k3F9x`.
-fn of_canvas<'a>(parent: &str, name: &'a str) -> Option<(&'a str, &'a str)> {
-    let download = parent.rsplit(SEPARATORS).nth(1)?;
-    let mut words = name.split('_').filter(|word| *word != "LATE");
-    let owner = words.next()?;
-    let account = words.next()?;
-    let file = words.next()?;
-    let is_number = |word: &str| word.parse::<u64>().is_ok();
-    let is_file = (is_number(file) && words.next().is_some())
-        || file.starts_with("text.html")
-        || file.starts_with("link.html");
-    let is_account = is_number(account) || owner == "anon";
-    (download.starts_with("submissions") && is_account && is_file).then_some((owner, account))
-}
-
 /// Returns each name in a path, after the part of the path before it.
-fn names(path: &str) -> impl Iterator<Item = (&str, &str)> {
+pub(crate) fn names_in(path: &str) -> impl Iterator<Item = (&str, &str)> {
     path.split(SEPARATORS).scan(0, |offset, name| {
         let parent = &path[..*offset];
         *offset += name.len() + 1;

@@ -12,12 +12,13 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `archive`, `file`, `decode`, `mime` | unpack a ZIP file; turn a file's bytes into text |
+//! | `archive`, `zip_entry`, `file`, `decode`, `mime` | unpack a ZIP file; turn a file's bytes into text |
 //! | `read` | finds the submissions and their links in mail, HTML and a form's export |
 //! | `code`, `work` | unpack a link |
 //! | `lessons`, `task`, `cost` | play each lesson and each distinct solution once, within a limit |
 //! | `marking`, `class` | grade one link; give the links their turns |
-//! | `folders`, `merge`, `questions` | join the links of one student; count the class's answers |
+//! | `names`, `platform`, `folders` | tell whose a link is, from its name, its account or its folder |
+//! | `merge`, `questions` | join the links of one student; count the class's answers |
 //! | `row`, `repeats`, `sheet` | word the results, as rows, a table and CSV |
 //!
 //! The crate has no clock and no I/O. The caller supplies the texts of the course's lessons, and
@@ -42,6 +43,8 @@ mod link_row;
 mod marking;
 mod merge;
 mod mime;
+mod names;
+mod platform;
 mod questions;
 mod read;
 mod repeats;
@@ -53,7 +56,7 @@ mod task;
 #[cfg(test)]
 mod tests;
 mod work;
-mod zip_directory;
+mod zip_entry;
 
 pub use archive::{FILES_MAX, TextFile, UNPACKED_BYTES_MAX, is_hidden, unpack};
 pub use class::Class;

@@ -1,8 +1,7 @@
 //! The result of one link before it is joined with others, and what it says about its author.
 
-use crate::Row;
 use crate::work::Link;
-use raftbank_engine::scenario::HandIn;
+use crate::{Row, names};
 
 /// The result of one link, or the place of a link that is missing.
 pub(crate) struct LinkRow {
@@ -14,22 +13,22 @@ pub(crate) struct LinkRow {
     pub has_one_author: bool,
     /// Whether a mail has the link only in a quote.
     pub is_quoted: bool,
+    /// The documents that came with its mail, and could not be searched for further links.
+    pub unread_attachments: Vec<String>,
 }
 
 /// The author of a row, as far as its links can tell.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Student<'a> {
-    /// The name, without case and spacing.
+    /// A key of the name, in which its spellings are equal.
     Named(String),
     Nameless(Option<&'a Link>),
 }
 
 impl<'a> Student<'a> {
-    pub(crate) fn of(row: &Row, link: Option<&'a Link>) -> Self {
-        match HandIn::comparable_name(&row.name) {
-            name if name.is_empty() => Self::Nameless(link),
-            name => Self::Named(name),
-        }
+    /// `key` is one of those in [`names`].
+    pub(crate) fn of(key: String, link: Option<&'a Link>) -> Self {
+        if key.is_empty() { Self::Nameless(link) } else { Self::Named(key) }
     }
 }
 
@@ -38,9 +37,18 @@ impl LinkRow {
         self.link.as_ref().is_some_and(Link::has_work)
     }
 
-    /// Returns the link's author. An unreadable link names none.
+    /// Returns the link's author, among those of one submission. An unreadable link names none.
     pub(crate) fn student(&self) -> Option<Student<'_>> {
         let is_known = !self.row.name.is_empty() || !self.row.lessons().is_empty();
-        is_known.then(|| Student::of(&self.row, self.link.as_ref()))
+        is_known.then(|| Student::of(names::loose_key(&self.row.name), self.link.as_ref()))
+    }
+
+    /// Returns the source without the number of its line.
+    pub(crate) fn file(&self) -> &str {
+        let source = &self.row.source;
+        source
+            .rsplit_once(':')
+            .filter(|(_, line)| line.parse::<usize>().is_ok())
+            .map_or(source, |(file, _)| file)
     }
 }

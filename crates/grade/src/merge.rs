@@ -4,8 +4,9 @@
 use crate::folders::{self, Folder};
 use crate::link_row::{LinkRow, Student};
 use crate::marking::unreadable_entry;
+use crate::row::one_line;
 use crate::work::Link;
-use crate::{GradedLesson, Row, State, Verdict};
+use crate::{GradedLesson, Row, State, Verdict, names};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A row of the table, and the links with work that it stands for.
@@ -44,11 +45,11 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         let parts: Vec<&LinkRow> = positions.iter().map(|position| &links[*position]).collect();
         let links_per_row = if is_of_one_student(&parts, folder) { parts.len() } else { 1 };
         let students = parts.iter().filter_map(|part| part.student());
-        let names: BTreeSet<_> =
+        let distinct_names: BTreeSet<_> =
             students.filter(|student| matches!(student, Student::Named(_))).collect();
         for (position, parts) in positions.into_iter().zip(parts.chunks(links_per_row)) {
             let mut merged = merged_row(parts, folder, std::mem::take(&mut other_files));
-            if names.len() > 1 && (folder.is_some() || !merged.row.cells.is_empty()) {
+            if distinct_names.len() > 1 && (folder.is_some() || !merged.row.cells.is_empty()) {
                 merged.row.add_note(
                     "several names",
                     "it came together with a link under another name".to_owned(),
@@ -88,12 +89,22 @@ pub(crate) fn are_namesakes(positions: &[usize], rows: &[MergedRow]) -> bool {
 /// Returns the positions of the graded rows with each name.
 pub(crate) fn by_name(rows: &[MergedRow]) -> Vec<Vec<usize>> {
     let mut students: BTreeMap<Student, Vec<usize>> = BTreeMap::new();
-    for (position, MergedRow { row, links, .. }) in rows.iter().enumerate() {
-        if !row.lessons().is_empty() {
-            students.entry(Student::of(row, links.first().copied())).or_default().push(position);
+    // One sender's spellings of a name all count as the first.
+    let mut spellings = BTreeMap::new();
+    let graded = rows.iter().enumerate().filter(|(_, merged)| !merged.row.lessons().is_empty());
+    for (position, MergedRow { row, links, .. }) in graded {
+        let mut key = names::key(&row.name);
+        if let Some(address) = row.sender().map(mail_address) {
+            key = spellings.entry((address, names::loose_key(&row.name))).or_insert(key).clone();
         }
+        students.entry(Student::of(key, links.first().copied())).or_default().push(position);
     }
     students.into_values().collect()
+}
+
+/// Returns the address in a sender such as `Ada <ada@example.org>`.
+fn mail_address(sender: &str) -> String {
+    sender.rsplit('<').next().unwrap_or(sender).trim_end_matches('>').to_lowercase()
 }
 
 /// Returns the first of these rows that is graded, with the lessons of them all.
@@ -122,6 +133,12 @@ pub(crate) fn joined(rows: &[&Row]) -> Row {
 fn is_of_one_student(parts: &[&LinkRow], folder: Option<Folder>) -> bool {
     // An unreadable link has no name, and is taken for that of the submission's author.
     let students = parts.iter().filter_map(|part| {
+        // An account outranks a spelling. A wholly other name is a group's member, or a quote.
+        if let Some(Folder { owner, account: Some(_), .. }) = folder
+            && names::resembles(&part.row.name, owner)
+        {
+            return Some(Student::Named(names::loose_key(owner)));
+        }
         let may_be_anybodys = !part.has_one_author && folder.is_none();
         part.student().or(may_be_anybodys.then_some(Student::Nameless(part.link.as_ref())))
     });
@@ -136,7 +153,8 @@ fn merged_row<'a>(
 ) -> MergedRow<'a> {
     let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
     let mut row = joined(&rows);
-    row.folder = folder.map(|folder| folder.owner.to_owned());
+    row.folder = folder.map(|folder| names::composed(folder.owner));
+    row.account = folder.and_then(|folder| folder.account).map(str::to_owned);
     if let Some(owner) = &row.folder {
         if row.name.is_empty() && matches!(row.state, State::Unreadable(_)) {
             row.name.clone_from(owner);
@@ -145,6 +163,12 @@ fn merged_row<'a>(
     }
     if parts.iter().all(|part| part.is_quoted && part.has_work()) {
         row.add_note("quoted link", "the mail only quotes this link".to_owned());
+    }
+    let unread: BTreeSet<&String> =
+        parts.iter().flat_map(|part| &part.unread_attachments).collect();
+    if !unread.is_empty() && !row.lessons().is_empty() {
+        let note = format!("attached, and not read: {}", raftbank_text::list(unread));
+        row.add_note("unread attachment", one_line(&note));
     }
     let links = parts.iter().flat_map(|part| &part.link).filter(|link| link.has_work());
     MergedRow { row, links: links.collect(), other_files, folder }

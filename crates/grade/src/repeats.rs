@@ -1,9 +1,12 @@
-//! Notes what is repeated: identical links, different links under one name, and reworded lessons.
+//! Notes what is repeated: identical links, answers that two students share, different links under
+//! one name, and reworded lessons.
 
 use crate::Row;
 use crate::merge::{self, MergedRow};
-use crate::row::Totals;
+use crate::row::{LessonId, Totals};
 use crate::work::Link;
+use raftbank_engine::scenario::FirstAnswer;
+use raftbank_text::{count, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most other rows that a note names.
@@ -15,6 +18,11 @@ pub(crate) fn noted(merged: &[MergedRow]) -> Vec<Row> {
     for (row, note) in rows.iter_mut().zip(same_links(merged)) {
         if let Some(note) = note {
             row.add_note("same link", note);
+        }
+    }
+    for (row, note) in rows.iter_mut().zip(same_answers(merged)) {
+        if let Some(note) = note {
+            row.add_note("shared answers", note);
         }
     }
     for named in merge::by_name(merged) {
@@ -57,7 +65,7 @@ pub(crate) fn wordings<'a>(rows: impl Iterator<Item = &'a Row>) -> Vec<String> {
             names.entry(outline).or_default().insert(&lesson.name);
         }
     }
-    let reworded = names.into_values().filter(|names| names.len() > 1).map(raftbank_text::list);
+    let reworded = names.into_values().filter(|names| names.len() > 1).map(list);
     reworded
         .map(|names| format!("{names} differ only in their wording, and count as one lesson."))
         .collect()
@@ -79,9 +87,72 @@ fn same_links(rows: &[MergedRow]) -> Vec<Option<String>> {
     notes.collect()
 }
 
+/// Notes the rows that have answers of another student, given at the same second. That happens when
+/// the second student on a computer hands in what the first has left there.
+fn same_answers(rows: &[MergedRow]) -> Vec<Option<String>> {
+    let answers: Vec<Vec<DatedAnswer>> = rows.iter().map(|row| dated_answers(&row.row)).collect();
+
+    // For each answer, one row of each of the first few students who have it.
+    let mut holders: BTreeMap<&DatedAnswer, BTreeMap<usize, usize>> = BTreeMap::new();
+    let mut student_of = vec![None; rows.len()];
+    for (student, own_rows) in merge::by_student(rows).into_iter().enumerate() {
+        for row in own_rows {
+            student_of[row] = Some(student);
+            for answer in &answers[row] {
+                let holders = holders.entry(answer).or_default();
+                if holders.len() <= NAMED_MAX + 1 {
+                    holders.entry(student).or_insert(row);
+                }
+            }
+        }
+    }
+
+    let notes = (0..rows.len()).map(|own| {
+        let mut shared: BTreeMap<usize, usize> = BTreeMap::new();
+        for (student, other) in answers[own].iter().flat_map(|answer| &holders[answer]) {
+            // A copy of the whole link has a note already.
+            if student_of[own] != Some(*student) && rows[own].links.is_disjoint(&rows[*other].links)
+            {
+                *shared.entry(*other).or_default() += 1;
+            }
+        }
+        // In a large class, one answer among many can coincide by chance.
+        shared.retain(|other, count| {
+            *count > 1 || answers[own].len().min(answers[*other].len()) == 1
+        });
+        let most = count(*shared.values().max()?, "answer");
+        let others = list(shared.keys().take(NAMED_MAX).map(|other| match &rows[*other].row {
+            Row { name, source, .. } if name.is_empty() => source.clone(),
+            Row { name, source, .. } => format!("{name} ({source})"),
+        }));
+        Some(format!("{most} with the same times as {others}: they may have shared a browser"))
+    });
+    notes.collect()
+}
+
+/// An answer to one question, with the second at which it was given.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct DatedAnswer {
+    unix_seconds: u64,
+    lesson: LessonId,
+    question: usize,
+    chosen: Option<usize>,
+}
+
+fn dated_answers(row: &Row) -> Vec<DatedAnswer> {
+    let of_lessons = row.lessons().iter().flat_map(|lesson| {
+        lesson.answers.iter().enumerate().filter_map(|(question, answer)| {
+            let FirstAnswer { chosen, unix_seconds } = (*answer)?;
+            Some(DatedAnswer { unix_seconds, lesson: lesson.id(), question, chosen })
+        })
+    });
+    // The links of early releases have no times.
+    of_lessons.filter(|answer| answer.unix_seconds > 0).collect()
+}
+
 fn sources(mut positions: impl Iterator<Item = usize>, rows: &[MergedRow]) -> String {
     let mut named: Vec<&str> =
         positions.by_ref().take(NAMED_MAX).map(|row| &*rows[row].row.source).collect();
     named.extend(positions.next().map(|_| "others"));
-    raftbank_text::list(named)
+    list(named)
 }

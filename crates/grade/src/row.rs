@@ -1,6 +1,7 @@
 //! The result for one submission, and its wording.
 
 use crate::questions::Quiz;
+use crate::read::SENDER;
 use raftbank_bank::base::{Hash, Time};
 use raftbank_engine::scenario::library::{LIBRARY, core_path};
 use raftbank_engine::scenario::{FirstAnswer, Mark};
@@ -28,6 +29,8 @@ pub struct Row {
     pub(crate) short_notes: Vec<String>,
     /// The name of the student's folder that it came from.
     pub(crate) folder: Option<String>,
+    /// The student's number on the course platform that it came from.
+    pub(crate) account: Option<String>,
     /// The totals of all the student's rows, if other rows have further links of theirs.
     pub(crate) together: Option<Totals>,
 }
@@ -98,8 +101,13 @@ impl Row {
             state,
             short_notes: Vec::new(),
             folder: None,
+            account: None,
             together: None,
         }
+    }
+
+    pub(crate) fn sender(&self) -> Option<&str> {
+        self.cells.iter().find(|(heading, _)| heading == SENDER).map(|(_, sender)| &**sender)
     }
 
     pub(crate) fn add_note(&mut self, short: &str, note: String) {

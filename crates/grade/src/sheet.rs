@@ -71,10 +71,8 @@ pub fn overview(rows: &[Row]) -> Table {
 
 /// Returns a row's folder, or else its sender, or else its file.
 fn origin(row: &Row) -> String {
-    let sender =
-        row.cells.iter().find(|(heading, _)| heading == SENDER).map(|(_, sender)| &**sender);
     let file = row.source.rsplit(SEPARATORS).next();
-    row.folder.as_deref().or(sender).or(file).unwrap_or_default().to_owned()
+    row.folder.as_deref().or(row.sender()).or(file).unwrap_or_default().to_owned()
 }
 
 /// Writes the CSV. `by_lesson` adds the solved challenges, and the columns of each lesson.
@@ -97,6 +95,9 @@ pub(crate) fn csv(rows: &[Row], by_lesson: bool) -> String {
     if rows.iter().any(|row| row.together.is_some()) {
         columns.extend(counted_columns(rows));
     }
+    // It comes last, so that the columns of earlier releases keep their places.
+    let account = |row: &Row| row.account.clone().unwrap_or_default();
+    columns.extend(Column::new("account", rows, account).unless_empty());
 
     let mut text = csv_line(headings(&columns).iter());
     for row in 0..rows.len() {

@@ -21,8 +21,10 @@ struct Contents {
     seen: BTreeSet<Link>,
     /// The submissions of other people: attached messages, and the rows of an attached form.
     attached: Reading,
-    /// The names of the attachments that are not text, or have no work and are in a ZIP file.
-    unread: Vec<String>,
+    /// The names of the attachments that were searched in vain.
+    without_link: Vec<String>,
+    /// The attachments that could not be searched, each with the reason.
+    unreadable: Vec<(String, DecodeError)>,
 }
 
 /// Returns the submission that a message is, and any that it forwards. `depth` is the number of
@@ -37,7 +39,7 @@ pub(super) fn read(message: &Message, depth: usize) -> Reading {
     }
 
     // A copied message is plain text. A saved one may not be what its headers say.
-    let attaches_work = contents.attached.found.iter().any(|(_, found)| found.has_work());
+    let attaches_work = contents.attached.has_work();
     let only_forwards = attaches_work && !contents.has_work();
     if !message.is_saved {
         contents.add_text(message.text);
@@ -45,7 +47,7 @@ pub(super) fn read(message: &Message, depth: usize) -> Reading {
         contents.add(net::whole_links(message.text));
     }
 
-    let Contents { mut found, mut attached, unread, .. } = contents;
+    let Contents { mut found, mut attached, without_link, unreadable, .. } = contents;
     let sender = message.sender.as_deref().unwrap_or("an unknown sender");
     let mut reading = Reading::default();
     if only_forwards {
@@ -53,8 +55,15 @@ pub(super) fn read(message: &Message, depth: usize) -> Reading {
             .remarks
             .push(format!("the mail from {sender} has no row, since it only forwards work."));
     } else {
-        found.push(Found::missing(message.line, GradeError::NoLink));
+        // Without work, the first reason counts. A document may hold the link, which says more than
+        // a quoted assignment does. A picture is often only a signature's logo.
+        let missing = |why| Found::missing(message.line, why);
+        let (pictures, documents): (Vec<_>, Vec<_>) =
+            unreadable.iter().partition(|(_, why)| *why == DecodeError::Picture);
+        found.splice(..0, unsearched(&documents).map(missing));
+        found.push(missing(unsearched(&pictures).unwrap_or(GradeError::NoLink)));
         for found in &mut found {
+            found.unread_attachments = documents.iter().map(|(name, _)| name.clone()).collect();
             found.cells.extend(
                 message.sender.iter().map(|sender| (SENDER.to_owned(), one_line(sender.trim()))),
             );
@@ -74,10 +83,19 @@ pub(super) fn read(message: &Message, depth: usize) -> Reading {
     // The lines of a decoded part are not those of the file.
     reading.found.iter_mut().for_each(|(_, found)| found.line = message.line);
 
-    reading.remarks.extend(
-        unread.iter().map(|name| format!("the attachment {name} from {sender} gave no link.")),
-    );
+    let searched = without_link.iter().map(|name| (name, "gave no link"));
+    let unread = unreadable.iter().map(|(name, _)| (name, "could not be read"));
+    for (name, result) in searched.chain(unread) {
+        reading.remarks.push(format!("the attachment {name} from {sender} {result}."));
+    }
     reading
+}
+
+/// Names these attachments, and gives the reason why the first could not be read.
+fn unsearched(attachments: &[&(String, DecodeError)]) -> Option<GradeError> {
+    let why = attachments.first()?.1.clone();
+    let name = raftbank_text::list(attachments.iter().map(|(name, _)| name));
+    Some(GradeError::Attachment { name, why })
 }
 
 impl Contents {
@@ -91,7 +109,11 @@ impl Contents {
         };
         if Kind::of(&bytes) == Kind::Zip {
             for file in net::unpack_attachment(name, &bytes) {
-                self.search(&file.path, &file.text.unwrap_or_default());
+                match file.text {
+                    Ok(text) => self.search(&file.path, &text),
+                    Err(DecodeError::Input(InputError::Empty)) => self.search(&file.path, ""),
+                    Err(why) => self.unreadable.push((file.path, why)),
+                }
             }
             return;
         }
@@ -101,7 +123,7 @@ impl Contents {
             }
             Ok(extract) => extract.text,
             Err(DecodeError::Input(InputError::Empty)) => return,
-            Err(_) => return self.unread.push(name.clone()),
+            Err(why) => return self.unreadable.push((name.clone(), why)),
         };
         let is_attachment = file_name.is_some() || media_type.starts_with("message/");
         if !is_attachment || depth == DEPTH_MAX {
@@ -122,7 +144,7 @@ impl Contents {
     fn search(&mut self, name: &str, text: &str) {
         let found = net::whole_links(text);
         if found.is_empty() {
-            self.unread.push(name.to_owned());
+            self.without_link.push(name.to_owned());
         }
         self.add(found);
     }

@@ -57,6 +57,8 @@ pub(crate) struct Found {
     pub is_quoted: bool,
     /// The other cells of its row in a form, or its sender, each with a heading.
     pub cells: Vec<(String, String)>,
+    /// The documents that came with its mail, and could not be searched for further links.
+    pub unread_attachments: Vec<String>,
 }
 
 /// Reads a text. Unless it is blank, something is found, if only that it has no link.
@@ -108,6 +110,10 @@ fn is_html(text: &str) -> bool {
 }
 
 impl Reading {
+    pub(crate) fn has_work(&self) -> bool {
+        self.found.iter().any(|(_, found)| found.has_work())
+    }
+
     /// Adds the links of one submission. Those without work, such as a quoted assignment, matter
     /// only as the reason why it has nothing to grade.
     fn add_submission(&mut self, mut found: Vec<Found>) {
@@ -144,6 +150,7 @@ impl Found {
             has_one_author: false,
             is_quoted: false,
             cells: Vec::new(),
+            unread_attachments: Vec::new(),
         }
     }
 
@@ -155,6 +162,7 @@ impl Found {
             has_one_author: false,
             is_quoted: false,
             cells: Vec::new(),
+            unread_attachments: Vec::new(),
         }
     }
 

@@ -89,3 +89,70 @@ fn two_accounts_with_one_name_keep_their_own_marks() {
     assert!(!class.csv().contains("together") && class.csv().contains("same name"));
     assert_eq!(class.questions()[0].students(), 2);
 }
+
+/// Returns the last cell of each line of the CSV.
+fn last_column(class: &Class) -> Vec<String> {
+    class.csv().lines().map(|line| line.rsplit(',').next().unwrap().replace('"', "")).collect()
+}
+
+#[test]
+fn a_download_is_known_by_its_files_and_the_csv_has_their_accounts() {
+    for [first, picture, second] in [
+        ["liwei_101_5001_a.txt", "liwei_101_5002_b.png", "liwei_LATE_102_5003_a.txt"],
+        ["lab_group_a_101_5001_a", "lab_group_a_101_5002_b", "lab_group_2_102_5003_a"],
+        [
+            "li_wei101_question_77_5001_a",
+            "li_wei101_question_78_5002_b",
+            "li_wei102_question_77_5003_a",
+        ],
+        [
+            "HW 1_101_attempt_2027-01-03-12-00-00_a.txt",
+            "HW 1_101_attempt_2027-01-03-12-00-00.txt",
+            "HW 1_102_attempt_2027-01-03-12-30-00.txt",
+        ],
+    ] {
+        let class = class_of(&[
+            (first, &link("Wei Li", 0, 20)),
+            (picture, "No\nlink"),
+            (second, &link("Wei Li", 1, 10)),
+        ]);
+        let mut accounts =
+            Vec::from_iter(last_column(&class).into_iter().skip(1).zip(summaries(&class)));
+        accounts.sort();
+        let expected = [("101", "1 of 1 right"), ("102", "0 of 1 right")];
+        assert_eq!(
+            accounts,
+            expected.map(|(account, mark)| (account.into(), mark.into())),
+            "{first}"
+        );
+        assert!(!class.csv().contains("together"), "{first}");
+    }
+}
+
+#[test]
+fn moodles_worksheet_and_gradescopes_folders_tell_namesakes_apart() {
+    let [right, wrong] = [link("Wei Li", 0, 20), link("Wei Li", 1, 10)];
+    let worksheet = format!(
+        "Identifier,Full name,Online text\nParticipant 10101,Wei Li,{right}\nParticipant 10102,Wei Li,{wrong}\n"
+    );
+    let gradescope = class_of(&[
+        ("submission_10101/a", &right),
+        ("submission_10102/a", &wrong),
+        ("submission_metadata.yml", "submission_10101:\n  name: Wei Li"),
+    ]);
+    assert!(gradescope.remarks()[0].contains("submission_metadata.yml"));
+    for class in [graded(&worksheet), gradescope] {
+        assert_eq!(last_column(&class), ["account", "10101", "10102"]);
+        assert!(!class.csv().contains("together"));
+    }
+}
+
+#[test]
+fn numbers_in_a_teachers_own_names_are_no_accounts() {
+    for [ada, bob] in
+        [["hw_1_1_ada", "hw_1_2_bob"], ["ada_2027_01_a", "bob_2027_02_a"], ["hw_1_7_a", "hw_2_8_b"]]
+    {
+        let class = class_of(&[(ada, &link("Ada", 0, 1)), (bob, "I\nforgot")]);
+        assert!(class.rows().len() == 2 && !class.csv().contains("account"), "{ada}");
+    }
+}

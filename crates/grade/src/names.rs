@@ -1,0 +1,62 @@
+//! Decides whether two ways of writing a name are one student's.
+//!
+//! The less else ties two links together, the closer their names must be:
+//!
+//! | the links are | these are one name | function |
+//! |---|---|---|
+//! | anywhere in the class | `Dev O'Hara`, `dev o’hara` | [`key`] |
+//! | in one submission, or from one sender | `Chloé Nguyễn`, `Nguyen, Chloe` | [`loose_key`] |
+//! | in one account of a course platform | `Dev O'Hara`, `Devendra O'Hara` | [`resembles`] |
+
+use raftbank_engine::scenario::HandIn;
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+
+/// A shorter word, such as `Li`, is too common to identify anybody by itself.
+const TELLING_LETTERS_MIN: usize = 3;
+
+/// Returns a name without what a reader does not notice: case, spacing, punctuation, and the way in
+/// which Unicode composes a letter. Accents stay, since Hùng and Hưng are two names.
+pub(crate) fn key(name: &str) -> String {
+    // An acute accent that is typed for an apostrophe would decompose into a combining one.
+    let letters = name.chars().filter(|letter| is_of_word(*letter)).nfkd();
+    let letters: String = letters.collect();
+    // A name without letters, such as an emoji, is still a name.
+    HandIn::comparable_name(if letters.is_empty() { name } else { &letters })
+}
+
+/// Like [`key`], but also without accents, and without the order of the words.
+pub(crate) fn loose_key(name: &str) -> String {
+    let mut words = words(name);
+    words.sort_unstable();
+    if words.is_empty() { key(name) } else { words.concat() }
+}
+
+/// Whether a name may be that of an account's owner, whom Canvas writes like `oharadev`.
+pub(crate) fn resembles(name: &str, owner: &str) -> bool {
+    let (words, owner) = (words(name), words(owner).concat());
+    let is_shared = |word: &String| owner.contains(word);
+    let is_telling = |word: &&String| word.chars().count() >= TELLING_LETTERS_MIN;
+    !words.is_empty()
+        && (words.iter().all(is_shared) || words.iter().filter(is_telling).any(is_shared))
+}
+
+/// Returns a name with each accent joined to its letter, so that it has its usual width.
+pub(crate) fn composed(name: &str) -> String {
+    name.nfc().collect()
+}
+
+fn words(name: &str) -> Vec<String> {
+    // Other scripts need their marks, which are often vowels.
+    let is_accent = |letter: &char| ('\u{300}'..='\u{36f}').contains(letter);
+    let plain: String = name.nfkd().filter(|letter| !is_accent(letter)).collect();
+    let words = plain.split(|letter: char| letter.is_whitespace() || matches!(letter, ',' | '_'));
+    let words = words.filter(|word| word.contains(is_of_word));
+    words.map(key).collect()
+}
+
+fn is_of_word(letter: char) -> bool {
+    // Unicode counts these two apostrophes as letters.
+    let is_apostrophe = matches!(letter, 'ʼ' | 'ʻ');
+    (letter.is_alphanumeric() || is_combining_mark(letter)) && !is_apostrophe
+}
