@@ -18,10 +18,12 @@ use serde::Deserialize;
 use std::ops::Range;
 
 /// Returns the positions of each attack's actions. An attack is one of the run's faults, except that
-/// the crashes of a power cut are one.
+/// the crashes of a power cut are one, and that a full disk is none: the browser's storage causes it.
 pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
     let (world, actions) = (simulation.world(), simulation.world().actions());
-    let faults = faults::list(simulation, 0);
+    let mut faults = faults::list(simulation, 0);
+    faults
+        .retain(|fault| !matches!(actions[fault.start].action.kind(), ActionKind::FillDisk { .. }));
     let crash_together = |one: &Range<usize>, next: &Range<usize>| {
         let both = &actions[one.start..next.end];
         both.iter().all(|stamped| {
@@ -81,7 +83,6 @@ impl<'a> Attack<'a> {
             ActionKind::Crash { server }
             | ActionKind::Stop { server }
             | ActionKind::Pause { server }
-            | ActionKind::FillDisk { server }
             | ActionKind::Isolate { server } => vec![server],
             ActionKind::Partition { .. } => cut_off(met),
             _ => Vec::new(),
@@ -108,11 +109,6 @@ impl<'a> Attack<'a> {
             ActionKind::Crash { .. } => format!("crashed {}", self.victim_names()),
             ActionKind::Stop { .. } => format!("shut down {}", self.victim_names()),
             ActionKind::Pause { .. } => format!("paused {}", self.victim_names()),
-            // This sentence blames nobody, because a full browser storage fills a disk too.
-            ActionKind::FillDisk { .. } => {
-                let comma = if self.leader.is_some() { "," } else { "" };
-                return format!("The disk of {}{comma} filled up.", self.victim_names());
-            }
             ActionKind::Partition { .. } => self.partition(),
             ActionKind::Isolate { .. } => format!("cut off {}", self.victim_names()),
             ActionKind::Network { settings } => {

@@ -58,11 +58,13 @@ impl Listing {
     pub(crate) fn to_json(&self) -> Value {
         let describe = |entry: &Entry| {
             let is_open = entry.id == self.open;
+            // In a ruined bank, no server can tell the balances.
+            let balances = entry.balances.iter().filter(|_| !entry.is_ruined).cloned();
             json!({
                 "id": entry.id,
                 "name": entry.name,
                 "open": is_open,
-                "balances": entry.balances.iter().cloned().collect::<Map<_, _>>(),
+                "balances": balances.collect::<Map<_, _>>(),
                 "payments": entry.payments.count,
                 "payments_exact": !entry.payments.has_gap,
                 // The Unix time at which the user left the bank, if it is closed and that is known.

@@ -45,6 +45,13 @@ pub(crate) fn NarrationView(Props { narration, marking, children, send }: &Props
             }
         }
     });
+    // Such a notice takes the place of a panel, and so of the button that had the focus.
+    let is_final = matches!(&**narration, Narration::Notice(notice) if notice.is_final);
+    use_effect_with(is_final, |&is_final| {
+        if is_final {
+            browser::focus_selector(&format!("{SIDEBAR} .footer .go"));
+        }
+    });
     let (title, headline, footer) = narration.frame();
     html! {
         <>

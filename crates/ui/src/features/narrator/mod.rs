@@ -66,7 +66,10 @@ impl NarrationInput<'_> {
     }
 
     fn way_back(&self) -> Option<Suggestion> {
-        let open = Command::Banks(BanksCommand::Open(self.kept_copy.clone()?));
+        // The copy needs room to open.
+        let copy =
+            self.kept_copy.clone().filter(|_| !self.banners.contains(&Banner::FullOfOtherData));
+        let open = Command::Banks(BanksCommand::Open(copy?));
         Some(Suggestion::new(
             Icon::Restart,
             "Go back to your bank as it was",

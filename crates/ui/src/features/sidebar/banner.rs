@@ -77,10 +77,13 @@ pub(crate) fn refused(banners: &[Banner]) -> Option<Notice> {
 
 /// Returns the first non-urgent banner as the sidebar's footer.
 pub fn footer(banners: &[Banner]) -> Option<Footer> {
-    // A disk that can be repaired goes before all other news.
+    // A full storage goes first, since it would stop a repair too. A disk that can be repaired goes
+    // before all other news.
+    let full =
+        banners.iter().filter(|banner| matches!(banner, Banner::Full | Banner::FullOfOtherData));
     let repairable =
         banners.iter().filter(|banner| matches!(banner, Banner::Damaged { can_repair: true, .. }));
-    let news = repairable.chain(banners).find_map(|banner| match banner {
+    let news = full.chain(repairable).chain(banners).find_map(|banner| match banner {
         Banner::Damaged { server, can_repair } => {
             let text = format!("The disk of {server} is damaged, so it doesn’t start.");
             Some(if *can_repair {

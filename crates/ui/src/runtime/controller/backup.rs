@@ -54,6 +54,10 @@ impl Controller {
             Err(error) => {
                 self.screen.state.look.panel = None;
                 self.screen.backup = Backup::Refused { why: error.to_string(), commands };
+                if let Some(question) = self.backup_question() {
+                    let reason = question.explanation.unwrap_or_default();
+                    self.screen.announcement = format!("{} {reason}", question.headline).into();
+                }
             }
         }
     }

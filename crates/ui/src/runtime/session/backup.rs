@@ -11,18 +11,28 @@ use crate::model::command::BankId;
 use raftbank_bank::disk::Image;
 
 impl Session {
-    /// Returns the copy that has the most of the shown bank's payments.
+    /// Returns the newest copy of the shown bank.
     pub(crate) fn backup(&self) -> Option<&Entry> {
         let is_of_shown = |entry: &&Entry| {
             self.run.kind.is_own() && entry.copy_of.as_ref() == Some(&self.run.entry.id)
         };
-        self.archive.entries.iter().filter(is_of_shown).max_by_key(|entry| entry.payments.count)
+        self.archive.entries.iter().filter(is_of_shown).max_by_key(|entry| entry.created_ms)
     }
 
-    /// Whether a fault at the moment that is shown could destroy something saved that no copy has.
+    /// Whether a fault at the moment that is shown could destroy something that no copy has.
+    ///
+    /// It does not matter whether the bank is saved at present. After `localStorage` was cleared or
+    /// full, saving it again would overwrite the sound state in the journal and in the archive.
     pub(crate) fn needs_backup(&self) -> bool {
-        let is_outdated = |copy: &Entry| copy.payments.count < self.run.entry.payments.count;
-        self.saves_live_branch()
+        let own = &self.run.entry;
+        // A killed browser can go back to before the copy, and then make other payments. A bank that
+        // was tampered with may show any balances.
+        let is_outdated = |copy: &Entry| {
+            copy.payments.count < own.payments.count
+                || (copy.balances != own.balances && self.run.breaches().is_empty())
+        };
+        self.run.kind.is_own()
+            && self.can_save()
             && self.run.branches.is_live_now()
             && self.backup().is_none_or(is_outdated)
     }
@@ -32,9 +42,11 @@ impl Session {
         self.update_entry();
         let now_ms = (self.environment.unix_ms)();
         let own = &self.run.entry;
+        let is_untouched = self.run.breaches().is_empty();
+        let suffix = if is_untouched { " (before tampering)" } else { " (already tampered with)" };
         let entry = Entry {
             id: BankId::from_number((self.environment.random)()),
-            name: names::with_suffix(&own.name, " (before tampering)"),
+            name: names::with_suffix(&own.name, suffix),
             version: 1,
             is_used: true,
             created_ms: now_ms,

@@ -6,6 +6,7 @@ use super::slots::Slot;
 use crate::features::banks::{Entry, PaymentCount};
 use crate::features::share::file_name;
 use crate::model::queries::running;
+use crate::model::standing::repair::is_ruined;
 use raftbank_bank::base::{Index, Rules, quote};
 use raftbank_bank::disk::Image;
 use raftbank_input as input;
@@ -80,12 +81,13 @@ pub(super) fn read(text: &str) -> Result<OpenRun, FileError> {
     }
     let run = bank::open(keys, None)?.ok_or(FileError::Empty)?;
 
-    // The file's count of payments is used only if a snapshot hides blocks, and if the count does
-    // not reach beyond the chain.
+    // The file's count of payments is used only if no server can start, or if a snapshot hides
+    // blocks and the count does not reach beyond the chain.
     let committed = run.branches.shown().checkers().committed();
     let tips = running(run.live_world()).map(|server| server.tip().height());
     let last_index = tips.max().unwrap_or(Index::ZERO);
-    let is_needed = committed.base() > Index::ZERO && payments.up_to <= last_index.0;
+    let is_needed = is_ruined(run.live_world())
+        || (committed.base() > Index::ZERO && payments.up_to <= last_index.0);
     let payments = if is_needed { payments } else { PaymentCount::default() };
     Ok(OpenRun { entry: Entry { name, payments, is_used: true, ..Entry::default() }, ..run })
 }

@@ -119,7 +119,7 @@ impl OpenRun {
     }
 
     /// Returns all lies and edits up to the end of the live branch.
-    fn breaches(&self) -> Breaches {
+    pub(super) fn breaches(&self) -> Breaches {
         let mut breaches = self.earlier_breaches.clone();
         breaches.add_actions(self.live_world().actions());
         breaches

@@ -97,3 +97,16 @@ fn a_damaged_file_opens_or_is_refused() {
     }
     assert!(opened > 10 && refused > 10, "{opened} opened, {refused} refused");
 }
+
+#[test]
+fn a_ruined_bank_keeps_its_count_of_payments_in_a_file_and_has_no_balances() {
+    let site = Site::with_bank();
+    let mut session = site.open();
+    let file = include_str!("../../../../../../tests/data/ruined.bank.json");
+    assert_eq!(site.send_to_banks(&mut session, BanksCommand::Import(file.into())), []);
+    let listed = session.listing().to_json();
+    assert_eq!(
+        (&listed[0]["payments"], &listed[0]["balances"]),
+        (&1.into(), &serde_json::json!({}))
+    );
+}

@@ -203,7 +203,7 @@ fn only_a_lie_by_hand_adds_a_bank() {
     tab.wait(1);
     assert_eq!(names(&tab.controller.session).len(), 1);
     make(&mut tab, "lie S2 vote-for-all", &mut |_| {});
-    assert!(names(&tab.controller.session).contains(&"Bank 1 (before tampering)".to_owned()));
+    assert!(names(&tab.controller.session).contains(&"Bank 1 (already tampered with)".to_owned()));
 }
 
 #[test]

@@ -34,6 +34,10 @@ impl Tab {
         let shown = committed_amounts(shown.history().tip());
         let reloaded = self.site.copy().open();
         assert_eq!(reloaded.run.entry.created_ms, bank, "a reload opens another bank");
+        // A forged bank has lost its payments on purpose.
+        if !self.session.run.breaches().is_empty() {
+            return;
+        }
         let saved = amounts_on_a_majority(&reloaded.run.image().unwrap());
         assert!(shown.iter().all(|amount| saved.contains(amount)), "{shown:?} is not in {saved:?}");
         self.promised.extend(shown.into_iter().map(|amount| (bank, amount)));
@@ -95,7 +99,7 @@ fn amounts_on_a_majority(keys: &Image) -> Vec<u64> {
     copies.into_iter().filter(|(_, copies)| *copies >= 2).map(|(amount, _)| amount).collect()
 }
 
-fn committed_amounts(simulation: &Simulation) -> Vec<u64> {
+pub(super) fn committed_amounts(simulation: &Simulation) -> Vec<u64> {
     let committed = simulation.checkers().committed();
     let blocks = (0..=committed.height().0).filter_map(|index| committed.block(Index(index)));
     blocks.flat_map(|block| &block.body().transactions).map(|payment| payment.amount).collect()

@@ -2,6 +2,7 @@
 //! crashes, and a storage and an archive that refuse writes.
 
 mod checks;
+mod forgery;
 
 use super::browser::{Contents, QUOTA, Site, pay, small_bank, small_config, step_back};
 use crate::features::run_kind::RunKind;
@@ -31,6 +32,7 @@ const HOME: &str = "https://example.org/";
 enum Step {
     Pay,
     Repair,
+    Forge,
     LookBack,
     ViewBranch,
     GoOn,
@@ -69,7 +71,7 @@ enum Step {
 }
 
 #[rustfmt::skip]
-const WEIGHTS: [(Step, usize); 37] = {
+const WEIGHTS: [(Step, usize); 38] = {
     use Step::*;
     [
         (Pay, 24), (Repair, 1), (LookBack, 6), (ViewBranch, 2), (GoOn, 6), (DropBranch, 1),
@@ -77,10 +79,25 @@ const WEIGHTS: [(Step, usize); 37] = {
         (FinishLoad, 9), (CancelLoad, 1), (Compare, 3), (Leave, 4), (Adopt, 5), (Back, 2),
         (Forward, 2), (Undo, 8), (List, 1), (Open, 8), (Rename, 2), (Download, 2), (OpenFile, 2),
         (Delete, 2), (RunInMemory, 3), (SaveAgain, 2), (Dismiss, 1), (Reload, 6), (Kill, 2),
-        (Supersede, 1), (FillStorage, 2), (BreakArchive, 2), (Mend, 8), (ClearStorage, 1),
-        (DamageSettings, 1),
+        (Supersede, 1), (FillStorage, 2), (BreakArchive, 2), (Mend, 8), (ClearStorage, 2),
+        (DamageSettings, 1), (Forge, 3),
     ]
 };
+
+#[test]
+fn no_offer_destroys_the_last_sound_copy_after_the_storage_was_cleared_or_filled() {
+    use Step::*;
+    for seed in 0..effort(3, 30) {
+        for trouble in [ClearStorage, FillStorage] {
+            let mut tab = Tab::new(seed);
+            for step in [Pay, trouble, Dismiss, Forge, Mend, SaveAgain, Reload, StartAnew] {
+                tab.take_step(step, Luck { fills_after: None, answers: 9, crashes: false });
+            }
+            assert!(!tab.promised.is_empty(), "the payment is still promised");
+            tab.check_every_bank_opens();
+        }
+    }
+}
 
 #[test]
 fn a_payment_that_was_shown_as_saved_is_always_in_its_bank() {
@@ -147,6 +164,16 @@ struct Tab {
     log: Log,
 }
 
+/// What happens around one step.
+#[derive(Clone, Copy)]
+struct Luck {
+    /// The number of writes after which other data fills the storage.
+    fills_after: Option<usize>,
+    /// The number of requests that the archive answers before the next step.
+    answers: usize,
+    crashes: bool,
+}
+
 /// The steps so far, which are printed if a check fails.
 struct Log(Vec<String>);
 
@@ -183,9 +210,15 @@ impl Tab {
         let steps: Vec<Step> =
             WEIGHTS.iter().flat_map(|(step, weight)| vec![*step; *weight]).collect();
         let step = *steps.choose(&mut self.rng).unwrap();
-        let fills_after = self.rng.random_bool(0.05).then(|| self.rng.random_range(0..40));
-        let answers = *[0, 1, 2, 9, 9, 9].choose(&mut self.rng).unwrap();
-        let crashes = self.rng.random_bool(0.04);
+        let luck = Luck {
+            fills_after: self.rng.random_bool(0.05).then(|| self.rng.random_range(0..40)),
+            answers: *[0, 1, 2, 9, 9, 9].choose(&mut self.rng).unwrap(),
+            crashes: self.rng.random_bool(0.04),
+        };
+        self.take_step(step, luck);
+    }
+
+    fn take_step(&mut self, step: Step, Luck { fills_after, answers, crashes }: Luck) {
         self.log.0.push(format!(
             "{step:?}, full after {fills_after:?}, {answers} answers, crash {crashes}"
         ));
@@ -222,6 +255,7 @@ impl Tab {
                 self.last_amount += 1;
                 pay(&mut self.session, self.last_amount);
             }
+            Step::Forge => self.forge(),
             Step::Repair => drop(self.session.act(parse_action("repair S2").unwrap())),
             Step::LookBack => step_back(&mut self.session, self.rng.random_range(1..200)),
             Step::LoadByScript => self.begin_load(OpenMode::Successor),
