@@ -95,7 +95,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
                 { score(page) }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} shows_trace={page.state.is_explaining} {send}>
                     if *has_tracker { { tracker(page, send) } }
-                    if let Some(own) = balances { { balances::component::on_server(own) } }
+                    if let Some(own) = balances { { balances::component::on_server(own, "inspector-balances-title") } }
                 </InspectorView>
             </>
         },

@@ -3,12 +3,13 @@
 use super::{Balance, ClientBalances, ServerBalances, Standing};
 use yew::prelude::*;
 
-/// Renders a server's balances. They are not a `table`, because a menu may not contain one.
-pub(crate) fn on_server(balances: &ServerBalances) -> Html {
+/// Renders a server's balances. Their title names them by its id: an `aria-label` would take the
+/// place of the figures where they describe a menu.
+pub(crate) fn on_server(balances: &ServerBalances, title_id: &'static str) -> Html {
     let differs = matches!(balances.standing, Standing::Differs { .. });
     html! {
-        <div class="server-balances" role="group" aria-label={balances.title()}>
-            <b>{ balances.title() }</b>
+        <div class="server-balances" role="group" aria-labelledby={title_id}>
+            <b id={title_id}>{ balances.title() }</b>
             <small class={differs.then_some("is-different")}>{ balances.note() }</small>
             <>{ for balances.rows.iter().map(|(account, balance)| html! {
                 <div>

@@ -31,7 +31,10 @@ pub(super) fn Menu(props: &Props) -> Html {
         move |server| {
             // After a pointer, no entry has the focus, so the space bar cannot crash the server.
             let by_key = browser::element_exists(&format!("{}:focus-visible", selector(*server)));
-            browser::focus_selector(&format!("{MENU}{}", if by_key { " button" } else { "" }));
+            browser::focus_selector(&format!(
+                "{MENU} {}",
+                if by_key { "button" } else { "[role=menu]" }
+            ));
             close_on_press_outside(*server, send)
         }
     });
@@ -48,10 +51,10 @@ pub(super) fn Menu(props: &Props) -> Html {
         button(entry, starts_section, props)
     });
     html! {
-        <div class="server-menu" role="menu" aria-label={format!("Actions for {server}")} tabindex="-1"
-            aria-describedby={BALANCES_ID} ~style={place.map_or_else(|| "opacity:0".to_owned(), position)} {onkeydown}>
-            <div id={BALANCES_ID}>{ for props.menu.balances.iter().map(balances::component::on_server) }</div>
-            <div>{ for buttons }</div>
+        <div class="server-menu" tabindex="-1" ~style={place.map_or_else(|| "opacity:0".to_owned(), position)} {onkeydown}>
+            // A menu may hold only its entries, so the balances stand beside it, and describe it.
+            <div id={BALANCES_ID}>{ for props.menu.balances.iter().map(|balances| balances::component::on_server(balances, "menu-balances-title")) }</div>
+            <div role="menu" aria-label={format!("Actions for {server}")} aria-describedby={BALANCES_ID} tabindex="-1">{ for buttons }</div>
         </div>
     }
 }
