@@ -15,13 +15,22 @@ window.raftbankWork = (() => {
   /** @type {Map<string, WorkVersion>} For each key, the version that continues all that this tab has seen. */
   const known = new Map();
   /** Brings other tabs the versions that do not fit into localStorage. */
-  const otherTabs = new BroadcastChannel("raftbank-work");
+  const otherTabs = openChannel();
   /** Whether the last use of IndexedDB has worked. */
   let canCopy = false;
   /** @type {Promise<boolean> | undefined} The synchronisation that has not read anything yet. */
   let waiting;
   /** @type {HTMLElement | undefined} */
   let deletionAlert;
+
+  /** Firefox refuses a channel if cookies are blocked. No other tab can store anything then. */
+  function openChannel() {
+    try {
+      return new BroadcastChannel("raftbank-work");
+    } catch {
+      return undefined;
+    }
+  }
 
   const isReadOnly = () => Boolean(document.documentElement.dataset.readOnly);
 
@@ -162,7 +171,7 @@ window.raftbankWork = (() => {
   early.catch(() => {});
 
   // Follow other tabs, so that a cleared localStorage does not bring back what they have since changed.
-  otherTabs.onmessage = ({ data }) => learn(data);
+  otherTabs?.addEventListener("message", ({ data }) => learn(data));
   addEventListener("storage", ({ key }) => {
     if (key === null) synchronise();
     else if (key === TIMES) learnLocal();
@@ -193,7 +202,7 @@ window.raftbankWork = (() => {
       synchronise();
       if (!writeLocal(version)) {
         if (!canCopy) throw new Error("Neither localStorage nor IndexedDB takes the text.");
-        otherTabs.postMessage(version);
+        otherTabs?.postMessage(version);
         reportIfLost(key);
       }
       known.set(key, version);
@@ -202,6 +211,13 @@ window.raftbankWork = (() => {
     async reportDeletion(isAccepted) {
       deletionAlert?.remove();
       if (isAccepted && (await synchronise())) return;
+      if (isReadOnly()) {
+        deletionAlert = window.raftbankStorageAlert(
+          "Nothing was deleted.",
+          "A newer Raftbank has saved your work. Reload to get that version, and delete it there.",
+        );
+        return;
+      }
       deletionAlert = window.raftbankStorageAlert(
         isAccepted ? "The browser may still have a copy of what you deleted." : "The browser did not let this be deleted.",
         "Load the page again, and delete what is left. To be sure, clear this site’s data in the browser’s settings, which also deletes your banks.",

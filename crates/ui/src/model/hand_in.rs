@@ -5,6 +5,8 @@
 pub struct HandInForm {
     /// The student's name, as it was typed.
     pub(crate) name: String,
+    /// The name that the work in this browser had before anything was typed.
+    pub(crate) owner: String,
     /// A sentence that counts what the link holds.
     pub(crate) summary: String,
     /// The title of each lesson in the link, and what was done in it.

@@ -1,5 +1,6 @@
 //! Renders the panel in which a student hands in their work.
 
+use super::START_AFRESH;
 use crate::model::command::Command;
 use crate::model::hand_in::{Delivery, HandInCommand, HandInForm, OfferedLink};
 use crate::platform::browser;
@@ -70,7 +71,8 @@ fn handing_in(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> H
                 { &form.summary }
             </p>
             <>{ for form.warnings.iter().map(|warning| html! { <p class="notice">{ warning }</p> }) }</>
-            if !form.rows.is_empty() {
+            // The question about deleting comes alone, so that a lesson can lead straight to it.
+            if !form.rows.is_empty() && !form.is_confirming {
                 { name_and_link(form, is_narrow, send) }
             }
             if form.can_delete {
@@ -94,6 +96,14 @@ fn name_and_link(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -
                 <h3>{ "Your name" }</h3>
                 <input class="field wide" autocomplete="name" maxlength={HandIn::NAME_MAX.to_string()} value={form.name.clone()} {oninput} />
             </label>
+            <div role="status">
+                if let Some(notice) = form.replaced_name_notice() {
+                    <p class="notice">
+                        { notice }{ " " }
+                        if form.can_delete { { choice(START_AFRESH, "why", HandInCommand::Confirm(true), send) } }
+                    </p>
+                }
+            </div>
             <div class="delivery">
                 <input class="field wide" readonly=true aria-label="Link" {placeholder} value={form.link.clone().unwrap_or_default()} />
                 if is_narrow {
@@ -119,7 +129,7 @@ fn deletion(form: &HandInForm, send: &Callback<Command>) -> Html {
     html! {
         if form.is_confirming {
             <div class="bank-question same" role="group" aria-label="Delete these answers">
-                <p role="alert">{ "Delete the name, the answers, the solutions and the progress in Learn from this browser? Links that were handed in still work." }</p>
+                <p role="alert">{ form.deletion_question() }</p>
                 { button("Cancel", "button", HandInCommand::Confirm(false)) }
                 { button("Delete them", "button danger", HandInCommand::Delete) }
             </div>

@@ -11,8 +11,8 @@ pub(crate) mod workbook;
 
 use crate::model::hand_in::HandInForm;
 use crate::text::typeset::typeset;
-use raftbank_engine::scenario::Homework;
 use raftbank_engine::scenario::library::{Entry, LOSE_MONEY};
+use raftbank_engine::scenario::{HandIn, Homework};
 use raftbank_sim::sim::run::link::SHORT;
 use raftbank_text::{count, thousands};
 use workbook::Record;
@@ -22,7 +22,36 @@ use workbook::Record;
 pub(crate) const LAST_ROUND_ONLY: &str = "Only its last round can be graded: choose the last rule \
     under “Switch off a rule”, and lose a payment within 10\u{a0}s on the bank’s clock.";
 
+/// The button that leads to the question whether to delete this browser's work.
+pub(crate) const START_AFRESH: &str = "Not yours? Start afresh";
+
+/// Says under which name the work in this browser was last handed in.
+pub(crate) fn whose_work(owner: &str) -> String {
+    match owner.trim() {
+        "" => "This browser has earlier work, without a name.".to_owned(),
+        owner => format!("This browser has the work of “{owner}”."),
+    }
+}
+
 impl HandInForm {
+    /// Says whose work this is, if another name has been typed in the place of theirs.
+    pub(crate) fn replaced_name_notice(&self) -> Option<String> {
+        let [owner, typed] = [&self.owner, &self.name].map(|name| HandIn::comparable_name(name));
+        let is_replaced = !owner.is_empty() && owner != typed && !self.rows.is_empty();
+        is_replaced.then(|| format!("{} The link holds those answers.", whose_work(&self.owner)))
+    }
+
+    pub(crate) fn deletion_question(&self) -> String {
+        let of_owner = match self.owner.trim() {
+            "" => String::new(),
+            owner => format!(" of “{owner}”"),
+        };
+        format!(
+            "Delete the name, the answers, the solutions and the progress{of_owner} from this \
+             browser? Links that were handed in still work."
+        )
+    }
+
     /// Lists the lessons, and returns the JSON for their link if it can be made. `missing` are the
     /// challenges that are marked as done, but have no solution.
     pub(crate) fn fill(&mut self, records: &[Record], missing: &[&Entry]) -> Option<String> {

@@ -114,7 +114,7 @@ fn marking_line(marking: &Marking, send: &Callback<Command>) -> Html {
     html! {
         <p class="marking">
             <span aria-live="polite" class={classes!(marking.is_reminder.then_some("is-warning"))}>{ &marking.standing }</span>
-            { " " }{ button(&marking.skip) }
+            { " " }{ button(&marking.choice) }
             if let Some(warning) = marking.warning {
                 { " " }<span class="is-warning">{ warning }</span>{ " " }{ button(&marking.remedy) }
             }

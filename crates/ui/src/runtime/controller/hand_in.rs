@@ -17,6 +17,8 @@ const NAME_KEY: &str = "raftbank-student";
 
 impl Controller {
     pub(super) fn open_hand_in(&mut self) {
+        // The first name of nameless work has replaced nobody's.
+        self.homework.replaced_name.take_if(|name| name.trim().is_empty());
         let form = HandInForm { is_from_learn: self.is_learning(), ..HandInForm::default() };
         self.screen.state.hand_in = Some(Rc::new(form));
         self.show_panel(Some(Panel::HandIn));
@@ -30,7 +32,11 @@ impl Controller {
         let Some(form) = self.hand_in_form() else { return };
         let was_confirming = std::mem::take(&mut form.is_confirming);
         match command {
-            HandInCommand::Name(name) => self.homework.unsaved_name = Some(name),
+            HandInCommand::Name(name) => {
+                let owner = form.owner.clone();
+                self.homework.replaced_name = Some(owner);
+                self.homework.unsaved_name = Some(name);
+            }
             HandInCommand::Confirm(is_confirming) => form.is_confirming = is_confirming,
             HandInCommand::Delete if was_confirming && form.can_delete => {
                 form.restored = None;
@@ -77,6 +83,7 @@ impl Controller {
         self.sync_homework();
         if self.student_name().trim().is_empty() || self.homework.workbook.records().is_empty() {
             self.homework.unsaved_name = Some(link.name.clone());
+            self.homework.replaced_name = None;
         }
         let outcome = link.outcome(&self.homework.workbook);
         self.homework.unsaved = link.merged_with(&self.homework.workbook).records().to_vec();
@@ -126,6 +133,7 @@ impl Controller {
         self.sync_homework();
 
         form.name = self.student_name();
+        form.owner.clone_from(self.homework.replaced_name.as_ref().unwrap_or(&form.name));
         let missing = self.won_without_record();
         let json = form.fill(self.homework.workbook.records(), &missing);
         let is_stored = student_keys().any(|key| work::has_text(self.platform.work(), key));
@@ -149,7 +157,7 @@ impl Controller {
         self.screen.state.hand_in = Some(Rc::new(form));
     }
 
-    fn student_name(&self) -> String {
+    pub(super) fn student_name(&self) -> String {
         self.homework
             .unsaved_name
             .clone()

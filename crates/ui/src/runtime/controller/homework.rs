@@ -23,6 +23,8 @@ pub(super) struct HomeworkState {
     pub unsaved: Vec<Record>,
     /// The student's name, while it is not in the store.
     pub unsaved_name: Option<String>,
+    /// The name that the work had before another was typed, for the rest of this visit.
+    pub replaced_name: Option<String>,
     /// Whether the store has refused the latest progress, and so would refuse an answer.
     pub has_refused_progress: bool,
     /// Whether the last command was refused, because a question waits for its first answer.
@@ -121,9 +123,12 @@ impl Controller {
     }
 
     pub(super) fn marking(&self) -> Option<Marking> {
+        let player = self.homework_player()?;
+        let replaced = self.homework.replaced_name.clone().filter(|name| !name.trim().is_empty());
         marking::line(
-            self.homework_player()?,
+            player,
             self.first_answer(),
+            replaced.unwrap_or_else(|| self.student_name()).trim(),
             self.keeping(),
             self.homework.is_reminding,
         )

@@ -107,7 +107,7 @@ impl View {
         self.has_tracker = page.narration.has_tracker();
         let (title, _, footer) = page.narration.frame();
         self.offer_all(&footer.ways);
-        self.offer_all(page.marking.iter().flat_map(|marking| &marking.skip));
+        self.offer_all(page.marking.iter().flat_map(|marking| &marking.choice));
         let suggestions: &[Suggestion] = match &*page.narration {
             Narration::Notice(notice) => &notice.suggestions,
             Narration::Receipt(_) => &[],

@@ -22,7 +22,7 @@ fn nothing_but_an_option_or_skip_passes_a_new_question() {
         controller.press(LessonCommand::Answer(1));
         assert_eq!(controller.handed_in()[0].answers, [Some(1)]);
         controller.press(LessonCommand::Back);
-        assert_eq!(standing(&mut controller), "Your first answer counts: “S3, from term\u{a0}2”.");
+        assert!(standing(&mut controller).starts_with("Your first answer counts: “S3, from term"));
         controller.send(command);
         assert!(!controller.is_asking(), "an answered question can be passed");
     }
@@ -35,7 +35,7 @@ fn a_skipped_question_stays_skipped_and_says_so() {
     controller.press(LessonCommand::GiveUp);
     controller.press(LessonCommand::Back);
     controller.press(LessonCommand::Answer(0));
-    assert!(standing(&mut controller).starts_with("You skipped this question"));
+    assert!(standing(&mut controller).starts_with("This question was skipped before"));
     assert_eq!(controller.open_panel().rows[0].1, "0 of 1 answered, 1 skipped");
 }
 
@@ -96,4 +96,47 @@ fn the_right_answers_that_a_release_stored_are_right_in_every_lesson() {
     browser.set("raftbank-answers", &answers);
     browser.set("raftbank-lessons", &progress);
     assert_eq!(browser.open(Display::Page).handed_in(), expected);
+}
+
+#[test]
+fn the_next_student_learns_whose_answer_counts_and_can_start_afresh() {
+    let browser = Browser::default();
+    let mut ada = browser.open(Display::Page);
+    ada.finish(TERMS, 1);
+    ada.handed_in();
+
+    let mut ben = browser.open(Display::Page);
+    ben.open_lesson(TERMS, QUESTION);
+    ben.press(LessonCommand::Answer(0));
+    let marking = ben.page().marking.unwrap();
+    assert_eq!(
+        marking.standing,
+        "An earlier answer counts: “S3, from term\u{a0}2”. This browser has the work of “Ada”."
+    );
+    ben.send(marking.choice.unwrap().command);
+    let form = ben.hand_in_form().unwrap();
+    assert!(form.is_confirming && form.deletion_question().contains("of “Ada”"));
+    ben.edit(HandInCommand::Delete);
+    ben.finish(TERMS, 0);
+    assert_eq!(ben.handed_in()[0].answers, [Some(0)]);
+}
+
+#[test]
+fn a_name_that_is_typed_over_another_says_whose_answers_the_link_holds() {
+    let browser = Browser::default();
+    let mut ada = browser.open(Display::Page);
+    ada.finish(TERMS, 1);
+    ada.open_panel();
+    for typed in ["A", "Ada"] {
+        assert_eq!(ada.edit(HandInCommand::Name(typed.to_owned())).replaced_name_notice(), None);
+    }
+
+    let mut ben = browser.open(Display::Page);
+    ben.open_panel();
+    for (typed, is_other) in [("ada ", false), ("", true), ("B", true), ("Ben", true)] {
+        let notice = ben.edit(HandInCommand::Name(typed.to_owned())).replaced_name_notice();
+        assert_eq!(notice.is_some_and(|notice| notice.contains("“Ada”")), is_other, "{typed}");
+    }
+    ben.send(Command::Show(None));
+    assert!(ben.open_panel().replaced_name_notice().is_some());
 }

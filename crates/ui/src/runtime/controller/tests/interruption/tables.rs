@@ -54,6 +54,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("two lessons with one question", &[], &[Do("open a lesson", |_| with_crash("S3")), Press("Answer 0"), Do("open its variant", |_| with_crash("S2 S3")), Press("Answer 1")]),
     flow("restoring a link", &[QUESTION, Press("Answer 1")], &[Do("restore", own_link), Press("Close"), Press("Back"), Press("Answer 0")]),
     flow("merging a link", ANSWERED, &[OTHER_LINK, Do("merge", |tab| reply(tab, HandInCommand::Accept(true))), Press("Close")]),
+    flow("starting afresh", ANSWERED, &[Do("ask", |_| Some(Command::All(vec![Command::Show(Some(Panel::HandIn)), Command::HandIn(HandInCommand::Confirm(true))]))), Press("Close")]),
     flow("using only a link", ANSWERED, &[OTHER_LINK, Do("use only the link", |tab| reply(tab, HandInCommand::Confirm(true))), Do("delete", |tab| reply(tab, HandInCommand::Delete))]),
     flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
