@@ -13,6 +13,7 @@ use paste::PasteForm;
 use raftbank_lab::{Logs, Notation, ReadError};
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::browser::{self, BrowserStore};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -26,7 +27,9 @@ pub(crate) struct Props {
 
 pub(crate) struct LabPage {
     lab: Lab,
-    own_logs: OwnLogs<BrowserStore>,
+    own_logs: RefCell<OwnLogs<BrowserStore>>,
+    /// The cells and the caret after the edits that have been saved, but not yet rendered.
+    typed: RefCell<Option<(Cells, Option<Caret>)>>,
     /// The Paste form, while it is open.
     pasted: Option<PasteForm>,
     /// Whether the link could be copied.
@@ -71,7 +74,8 @@ impl Component for LabPage {
         own_logs.open(lab.fragment());
         Self {
             lab,
-            own_logs,
+            own_logs: own_logs.into(),
+            typed: RefCell::default(),
             pasted: None,
             copied: None,
             prints_answers: false,
@@ -110,7 +114,7 @@ impl Component for LabPage {
                 self.change(Change::Load(Box::new(lab)));
             }
             Message::Delete => {
-                self.own_logs.delete();
+                self.own_logs.get_mut().delete();
                 self.focus = Some("#lab-question");
             }
             Message::Pasting(text) => {
@@ -139,7 +143,7 @@ impl Component for LabPage {
 
         // Keep the address equal to the exercise, so that a reload or a copied link opens it again.
         if let Some(fragment) = self.lab.fragment().filter(|now| Some(now) != before.as_ref()) {
-            self.own_logs.change(fragment.clone(), enters_logs);
+            self.own_logs.get_mut().change(fragment.clone(), enters_logs);
             let fragment: Rc<str> = fragment.into();
             self.sent.push(fragment.clone());
             context.props().send.emit(ToolRequest::Exercise(fragment));
@@ -148,6 +152,7 @@ impl Component for LabPage {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        self.typed.take();
         match (self.caret.take(), self.focus.take()) {
             (Some(Caret { cell, is_selected }), _) => {
                 let selector = table::selector(&self.lab.cells, cell);
@@ -201,7 +206,7 @@ impl LabPage {
         self.lab.apply(change);
         if opens_another {
             self.pasted = None;
-            self.own_logs.open(self.lab.fragment());
+            self.own_logs.get_mut().open(self.lab.fragment());
         }
     }
 
@@ -224,7 +229,7 @@ impl LabPage {
         match Lab::paste(&form.text, &form.choices) {
             Ok(lab) => {
                 self.change(Change::Load(Box::new(lab)));
-                self.own_logs.keep_shown();
+                self.own_logs.get_mut().keep_shown();
                 self.focus = Some("#lab-question");
             }
             Err(error) => {
@@ -242,9 +247,9 @@ impl LabPage {
     /// Says whether the logs that the student has entered are saved.
     fn saving(&self, link: &html::Scope<Self>) -> Html {
         html! {
-            if self.own_logs.is_unsaved() {
+            if self.own_logs.borrow().is_unsaved() {
                 <p class="notice" role="alert">{ "These logs are not saved, because the browser’s storage is full or blocked. Copy their link before you leave." }</p>
-            } else if self.own_logs.is_shown() && self.lab.logs().is_some() {
+            } else if self.own_logs.borrow().is_shown() && self.lab.logs().is_some() {
                 <p class="lab-key"><span>{ "These logs are saved in this browser. " }<button class="why" onclick={link.callback(|_| Message::Delete)}>{ "Delete them" }</button></span></p>
             }
         }
@@ -265,12 +270,26 @@ impl LabPage {
                 { figure("Figure 8", Logs::figure_8()) }
                 <button class="button" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
                 <button id="lab-paste-button" class="button" aria-expanded={is_pasting.to_string()} onclick={paste}>{ "Paste" }</button>
-                if let Some(fragment) = self.own_logs.previous() {
+                if let Some(fragment) = self.own_logs.borrow().previous() {
                     <button class="button" onclick={link.callback(move |_| Message::Restore(fragment.clone()))}>{ "Your earlier logs" }</button>
                 }
             </div>
         }
     }
+}
+
+/// Saves an edit in its listener, and returns its message. Yew puts a message off while it is busy,
+/// and drops it if the visitor has left by then.
+fn saved_edit(link: &html::Scope<LabPage>, edit: Edit) -> Message {
+    if let Some(page) = link.get_component() {
+        let mut typed = page.typed.borrow_mut();
+        let (cells, caret) = typed.get_or_insert_with(|| (page.lab.cells.clone(), page.caret));
+        *caret = cells.edit(edit.clone(), *caret);
+        if let Some(fragment) = page.lab.fragment_with(cells.clone()) {
+            page.own_logs.borrow_mut().change(fragment, true);
+        }
+    }
+    Message::Edit(edit)
 }
 
 fn load(logs: &Logs) -> Change {

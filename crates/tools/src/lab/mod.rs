@@ -122,6 +122,12 @@ impl Lab {
         Some(format!("{}={code}{layout}&ask={question}{givens}", address::LAB))
     }
 
+    /// Returns the fragment that this exercise would have with other cells.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn fragment_with(&self, cells: Cells) -> Option<String> {
+        Self::new(cells, self.layout.clone(), self.givens.clone(), self.question).fragment()
+    }
+
     /// Applies a user action. One that changes the exercise also clears the student's answer.
     pub(crate) fn apply(&mut self, change: Change) {
         match change {

@@ -276,6 +276,8 @@ pub(crate) const TESTS: &[Test] = tests![
     written_work::written_work_survives_a_cleared_local_storage,
     written_work::a_visit_without_the_copy_replaces_nothing,
     written_work::a_script_is_saved_before_its_edit_is_drawn,
+    written_work::logs_are_saved_before_their_edit_is_drawn,
+    written_work::answers_that_a_newer_version_owns_are_not_called_deleted,
     written_work::work_is_saved_and_deleted_while_local_storage_is_full,
     written_work::a_deletion_that_misses_the_copy_says_so_and_is_completed_later,
     homework::grading_reports_a_cut_link_and_missing_lessons,

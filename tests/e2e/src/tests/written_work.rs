@@ -75,6 +75,32 @@ pub(crate) async fn a_script_is_saved_before_its_edit_is_drawn(page: &Page) {
     assert_eq!(stored[1], "", "each letter continues the same draft");
 }
 
+pub(crate) async fn logs_are_saved_before_their_edit_is_drawn(page: &Page) {
+    const TYPE_AND_READ: &str = "
+        for (const [id, term] of [['lab-0-1', '7'], ['lab-1-1', '8']]) {
+          const field = document.getElementById(id);
+          field.value = term;
+          field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+        }
+        return ['draft', 'earlier'].map((key) => raftbankWork.get(`raftbank-lab-${key}`) ?? '');";
+    page.go(&format!("{}#lab=1.1-1.1-1", page.address())).await;
+    page.region("Logs").button("Paste").appears().await;
+    let stored = page.run(TYPE_AND_READ, vec![]).await;
+    assert_eq!(stored[0], "lab=1.7-1.8-1&ask=election");
+    assert_eq!(stored[1], "", "each edit continues the same logs");
+}
+
+pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(page: &Page) {
+    answer_terms(page, page.address(), WRONG).await;
+    page.run("localStorage.setItem('raftbank/format', '99')", vec![]).await;
+    page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
+    page.sidebar().button("S1, from term").click().await;
+    page.sidebar().button("Not yours? Start afresh").click().await;
+    page.sidebar().button("Delete them").click().await;
+    page.any("alert").shows("Nothing was deleted").await;
+    page.sidebar().shows("1 of 1 answered").await;
+}
+
 pub(crate) async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) {
     const AN_ANSWER: &str = "has_challenge";
     page.region("Cluster").appears().await;

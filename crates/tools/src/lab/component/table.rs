@@ -3,7 +3,7 @@
 //! A `Layout` holds the server names and the first index that the student uses. Internally, the
 //! servers are S1, S2, … and indexes start at 1.
 
-use super::{LabPage, Message, votes};
+use super::{LabPage, Message, saved_edit, votes};
 use crate::lab::{Cell, Cells, Change, Edit, InputKind, Key, Lab, Question};
 use raftbank_bank::base::{Index, ServerId, Term};
 use raftbank_lab::{Layout, Logs, MAX_ENTRIES, MAX_LOGS, parse_term, words};
@@ -56,7 +56,7 @@ pub(crate) fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
         Some(_) => row(lab, *server, columns, vote(*server), link),
         None => unknown_row(layout, *server, columns, vote(*server)),
     };
-    let edit = |edit: Edit| link.callback(move |_| Message::Edit(edit.clone()));
+    let edit = |edit: Edit| on_edit(link, move |_| Some(edit.clone()));
     let last_name = servers.get(rows.len() - 1).map(|server| layout.name(*server));
     html! {
         <>
@@ -203,7 +203,7 @@ fn row(
         lab.explanation().is_some_and(|explanation| explanation.candidate == Some(server));
     let is_down = lab.quiz.as_ref().is_ok_and(|quiz| quiz.givens.down.contains(&server));
     let class = badge(&lab.layout, server, is_candidate.then_some("asks"));
-    let append = link.callback(move |_| Message::Edit(Edit::Append(at)));
+    let append = on_edit(link, move |_| Some(Edit::Append(at)));
     html! {
         <tr class={classes!(is_candidate.then_some("chosen"), is_down.then_some("down"))}>
             <th scope="row">
@@ -255,15 +255,21 @@ fn field(lab: &Lab, name: &str, cell @ (row, column): Cell, link: &Scope<LabPage
                 aria-label={format!("{name}, index {}", lab.layout.index(index))} aria-invalid={is_bad.then_some("true")}
                 aria-describedby={is_bad.then_some("lab-error")} tabindex={(column > 0 && !is_bad).then_some("-1")}
                 ~style={format!("width:{}ch", texts[column].chars().count().max(1))}
-                onclick={link.callback(move |_| {
+                onclick={on_edit(link, move |_| {
                     browser::select_field(&format!("#lab-{row}-{column}"));
-                    Message::Edit(Edit::Refocus)
+                    Some(Edit::Refocus)
                 })}
-                oninput={link.callback(move |event| Message::Edit(input_edit(cell, &event)))}
-                onkeydown={link.batch_callback(move |event| key_edit(cell, &event).map(Message::Edit))}
+                oninput={on_edit(link, move |event| Some(input_edit(cell, &event)))}
+                onkeydown={on_edit(link, move |event| key_edit(cell, &event))}
                 onpaste={link.batch_callback(paste_logs)} />
         </label>
     }
+}
+
+/// Returns a listener for the events that may edit the logs.
+fn on_edit<E>(link: &Scope<LabPage>, edit: impl Fn(E) -> Option<Edit> + 'static) -> Callback<E> {
+    let scope = link.clone();
+    link.batch_callback(move |event| edit(event).map(|edit| saved_edit(&scope, edit)))
 }
 
 fn input_edit(cell: Cell, event: &InputEvent) -> Edit {
