@@ -91,7 +91,8 @@ fn is_sha2_faster_than(level: Level) -> bool {
         any(target_arch = "x86", target_arch = "x86_64") => {
             is_x86_feature_detected!("sha") && level.as_avx512().is_none()
         }
-        target_arch = "aarch64" => { std::arch::is_aarch64_feature_detected!("sha2") }
+        // On Windows, the `sha2` crate does not detect these instructions, and so does not use them.
+        all(target_arch = "aarch64", not(windows)) => { std::arch::is_aarch64_feature_detected!("sha2") }
         _ => { false }
     };
     has_faster_instructions || level.is_fallback()
