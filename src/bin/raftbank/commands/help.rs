@@ -6,7 +6,9 @@
 use clap::Command;
 
 /// The end of the program's own help.
-pub(super) const WHERE_TO_READ_ON: &str = "'raftbank help COMMAND' shows a command's flags and examples.\n\n\
+pub(super) const WHERE_TO_READ_ON: &str = "Try 'raftbank serve' or 'raftbank run the_leader_crashes'.\n\
+    'raftbank help COMMAND' shows a command's flags and examples.\n\n\
+    An invariant is something that must always hold, such as one leader at most in a term.\n\n\
     The manual begins at docs/README.md in the source, and at site/manual/index.html in a \
     release's archive.";
 
@@ -134,7 +136,8 @@ const NOTES: &[Notes] = &[
             r#"echo "run until quiet" >> pay.txt"#,
             r#"echo "check" >> pay.txt"#,
             "raftbank run pay.txt --state disks",
-            "# Play a lesson, and ask about the state at its end.",
+            "# List the lessons. Play one, and ask about the state at its end.",
+            "raftbank run --list",
             "raftbank run the_leader_crashes --why S1",
             "# Write its run as a scenario. Edit that, and then play it.",
             "raftbank run the_leader_crashes --text > mine.txt",

@@ -37,12 +37,10 @@ pub(crate) struct Arguments {
 enum Command {
     /// Serves the page on this machine, and opens it in the browser.
     Serve(serve::Arguments),
-    /// Looks for bugs in random runs with faults.
-    Swarm(swarm::Arguments),
-    /// Finds a short run that violates an invariant under the given settings.
-    Search(search::Arguments),
-    /// Replays an exported run, or plays a scenario, a lesson or a file of payments.
+    /// Plays a lesson, a file of payments, an exported run, or a scenario (a script of actions).
     Run(run::Arguments),
+    /// Shows what a rule is for: finds a short run that goes wrong while the rule is off.
+    Search(search::Arguments),
     /// Grades the lessons and challenges that students have handed in as links.
     Grade(grade::Arguments),
     /// Plays a run's actions under Raft and under Bitcoin's longest-chain rule, and compares them.
@@ -59,6 +57,8 @@ enum Command {
     Change(change::Arguments),
     /// Answers exam questions about a few logs: who can win, and which entries are safe.
     Lab(lab::Arguments),
+    /// Tests Raftbank itself, in many random runs with faults.
+    Swarm(swarm::Arguments),
     /// Prints a script with which your shell completes commands, flags, lessons and rules.
     Completions(completions::Arguments),
 }

@@ -28,7 +28,7 @@ pub(super) struct Arguments {
     /// Switches a rule off. May be given several times.
     #[arg(long, value_name = "RULE", value_parser = names::rule_parser())]
     rule_off: Vec<Rule>,
-    /// The seeds to try, the second one not included, as in 0..200.
+    /// The seeds to try: 0..200 means 0 to 199.
     #[arg(long, value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Seeds,
     /// Writes the failing run to this file, which the page and 'raftbank run' open.

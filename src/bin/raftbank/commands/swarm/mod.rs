@@ -30,7 +30,7 @@ const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 
 #[derive(Args)]
 pub(super) struct Arguments {
-    /// The seeds to run, the second one not included, as in 0..200.
+    /// The seeds to run: 0..200 means 0 to 199.
     #[arg(long, value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Seeds,
     /// Starts no further seed after this many minutes, or after a duration such as 30s. A

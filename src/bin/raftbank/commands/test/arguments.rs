@@ -43,7 +43,7 @@ pub(crate) struct Arguments {
     /// Supplies time, randomness and a disk, so that runs are fast, repeat and shrink.
     #[arg(long)]
     lockstep: bool,
-    /// The seeds to run, without the second one [default: 0..200 in lockstep, else 0..1].
+    /// The seeds to run: 0..200 means 0 to 199 [default: 0..200 in lockstep, else 0..1].
     #[arg(long, value_parser = parse_seeds)]
     seeds: Option<Seeds>,
     /// Runs the plan of an earlier failure; '-' reads standard input.
