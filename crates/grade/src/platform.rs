@@ -51,7 +51,8 @@ fn of_moodle(name: &str) -> Option<(&str, &str)> {
 }
 
 fn of_worksheet(link: &LinkRow) -> Option<Folder<'_>> {
-    let cell = |wanted| link.row.cells.iter().find(|(heading, _)| heading == wanted);
+    let cell =
+        |wanted| link.row.cells.iter().find(|(heading, _)| heading.eq_ignore_ascii_case(wanted));
     let identifier = &cell("Identifier")?.1;
     let account = identifier.strip_prefix("Participant ").filter(|number| is_number(number))?;
     // With anonymous grading, the worksheet has no names.

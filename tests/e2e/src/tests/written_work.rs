@@ -97,7 +97,7 @@ pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(pag
     page.sidebar().button("S1, from term").click().await;
     page.sidebar().button("Not yours? Start afresh").click().await;
     page.sidebar().button("Delete them").click().await;
-    page.any("alert").shows("Nothing was deleted").await;
+    page.alert().shows("Nothing was deleted").await;
     page.sidebar().shows("1 of 1 answered").await;
 }
 
