@@ -58,7 +58,9 @@ impl Check<'_> {
         self.refute(*violations > 0, "an invariant was violated".to_owned());
         self.refute(health.len() > 1, "there were several clusters".to_owned());
         let end_us = self.claims.span.end;
-        let end = end_us.saturating_sub(SLACK_US)..end_us + SLACK_US;
+        // The last line may be dated by the wrong clock.
+        let error_us = SLACK_US + self.slack.skew_us;
+        let end = end_us.saturating_sub(error_us)..end_us + error_us;
         // The gap after the last write is only the end of the recording, if the cluster recovered.
         let ends_without_writes = self.truth.write_gaps().any(|gap| {
             let is_failure = gap.end < u64::MAX || incident == Incident::NoRecovery;

@@ -38,6 +38,8 @@ const SLACK_US: u64 = 100_000;
 struct Slack {
     point_us: u64,
     length_us: u64,
+    /// The part of those that is due to a wrong clock.
+    skew_us: u64,
 }
 
 impl Slack {
@@ -51,7 +53,11 @@ impl Slack {
         };
         // Raft's lines in etcd's text logs have whole seconds. Lengths must account for that.
         let rounding_us = if product == Product::EtcdText { SECOND_US } else { 0 };
-        Self { point_us: SLACK_US + skew_us + rounding_us, length_us: SLACK_US + 2 * skew_us }
+        Self {
+            point_us: SLACK_US + skew_us + rounding_us,
+            length_us: SLACK_US + 2 * skew_us,
+            skew_us,
+        }
     }
 }
 

@@ -46,7 +46,7 @@ fn grade(edit: fn(&mut Claims)) -> (Vec<String>, Vec<String>) {
             &claims,
             incident,
             &truth,
-            Slack { point_us: SLACK_US, length_us: SLACK_US },
+            Slack { point_us: SLACK_US, length_us: SLACK_US, skew_us: 0 },
         ),
         omissions::find(&claims, incident, &truth),
     )
