@@ -19,6 +19,9 @@ pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>
         Some(offered) => {
             ("Is the work in this browser yours?", offer(offered, form, send), "In this browser")
         }
+        None if form.is_confirming && form.can_delete => {
+            ("Start afresh in this browser?", deletion(form, send), "In this browser")
+        }
         None => (
             "Hand in all your work with one link.",
             handing_in(form, is_narrow, send),
@@ -30,7 +33,7 @@ pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>
             <p class="overline"><b>{ "Homework" }</b>{ close_button(press(send, close)) }</p>
             <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ headline }</h1>
             { body }
-            if form.offered.is_some() {
+            if form.offered.is_some() || form.is_confirming {
                 <p class="same" aria-hidden="true"><b>{ list }</b></p>
             }
             <ul aria-label={list}>{ for form.rows.iter().map(row) }</ul>
@@ -71,8 +74,7 @@ fn handing_in(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> H
                 { &form.summary }
             </p>
             <>{ for form.warnings.iter().map(|warning| html! { <p class="notice">{ warning }</p> }) }</>
-            // The question about deleting comes alone, so that a lesson can lead straight to it.
-            if !form.rows.is_empty() && !form.is_confirming {
+            if !form.rows.is_empty() {
                 { name_and_link(form, is_narrow, send) }
             }
             if form.can_delete {
