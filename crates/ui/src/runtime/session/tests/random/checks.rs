@@ -88,7 +88,7 @@ fn payments_of(keys: &Image, entry: Option<&str>) -> Vec<Payment> {
 }
 
 /// Lists the amounts that are in a block on at least two disks, a majority of the smallest cluster.
-fn amounts_on_a_majority(keys: &Image) -> Vec<u64> {
+pub(super) fn amounts_on_a_majority(keys: &Image) -> Vec<u64> {
     let mut copies: Map<u64, usize> = Map::new();
     for (_, block) in keys.iter().filter(|(key, _)| key.contains("/block/")) {
         for rest in block.split("\"amount\":").skip(1) {

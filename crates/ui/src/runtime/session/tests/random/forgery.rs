@@ -1,7 +1,7 @@
 //! The random test's forgery, which ruins every disk unless the page would hold it back.
 
 use super::Tab;
-use super::checks::{Payment, committed_amounts, stored_payments};
+use super::checks::{Payment, amounts_on_a_majority, committed_amounts, stored_payments};
 use raftbank_sim::sim::Action;
 
 impl Tab {
@@ -30,10 +30,17 @@ impl Tab {
                 return;
             }
         }
-        // From here on, the copy keeps the bank's promises.
-        if let Some(copy) = self.session.backup().map(|copy| copy.created_ms) {
-            let moved = |&(own, amount): &Payment| (if own == bank { copy } else { own }, amount);
+        // From here on, the copy keeps the bank's promises, unless the forgery stays in memory.
+        let copy = self.session.backup().filter(|_| self.session.can_save());
+        if let Some(copy) = copy.map(|copy| copy.created_ms) {
+            // A state that a killed browser has split off has the same time of creation.
+            let held = amounts_on_a_majority(&self.session.run.image().unwrap());
+            let moved = |&(own, amount): &Payment| {
+                (if own == bank && held.contains(&amount) { copy } else { own }, amount)
+            };
             self.promised = self.promised.iter().map(moved).collect();
+            // The states before it was written do not have the copy.
+            self.site.take_snapshots();
         }
 
         let disks = self.session.run.live_world().disks().servers;
