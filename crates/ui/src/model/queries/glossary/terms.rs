@@ -50,7 +50,7 @@ pub(crate) const SECTIONS: [(&str, &[Term]); 9] = [
         term("deposed leader", "", "deposed, stale leader", "late_messages two_leaders_at_once",
             "A leader that has been replaced in a later term. It may not know that yet."),
         term("broadcast time", "round trip", "round trip", "choosing_the_timeout",
-            "The time for a message to every server and their replies. The election timeout should be at least ten times as long."),
+            "The time for a message to every server and their replies. The election timeout should be much longer."),
         term("partition", "", "network partition, split brain", "two_leaders_at_once an_even_split",
             "A network fault that separates the servers into groups. At most one group has a majority."),
         term("configuration", "members", "membership, membership change, configuration change", "changing_the_members joint_consensus",
