@@ -34,7 +34,7 @@ async fn replace(page: &Page, old: &str, new: &str) {
 }
 
 /// Waits for the page to move the focus, which it does just after it has drawn.
-async fn wait_for_focus(page: &Page, id: &str) {
+pub(super) async fn wait_for_focus(page: &Page, id: &str) {
     let focused = async || page.run("return document.activeElement.id", vec![]).await;
     page.wait_until("the focus has moved", async || focused().await == id).await;
 }

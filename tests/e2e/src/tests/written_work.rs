@@ -1,6 +1,7 @@
 //! Tests that answers, scripts, lesson drafts and the lab's logs outlive the loss of localStorage,
 //! and that deleted ones do not.
 
+use super::change::wait_for_focus;
 use super::homework::{WRONG, answer_terms};
 use super::storage::FILL_STORAGE;
 use e2e::Page;
@@ -96,6 +97,7 @@ pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(pag
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
     page.sidebar().button("S1, from term").click().await;
     page.sidebar().button("Not yours? Start afresh").click().await;
+    wait_for_focus(page, "hand-in-headline").await;
     page.sidebar().button("Delete them").click().await;
     page.alert().shows("Nothing was deleted").await;
     page.sidebar().shows("1 of 1 answered").await;

@@ -31,7 +31,7 @@ pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>
     html! {
         <div class="hand-in">
             <p class="overline"><b>{ "Homework" }</b>{ close_button(press(send, close)) }</p>
-            <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ headline }</h1>
+            <Headline text={headline} is_confirming={form.is_confirming} />
             { body }
             if form.offered.is_some() || form.is_confirming {
                 <p class="same" aria-hidden="true"><b>{ list }</b></p>
@@ -39,6 +39,23 @@ pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>
             <ul aria-label={list}>{ for form.rows.iter().map(row) }</ul>
         </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct HeadlineProps {
+    text: &'static str,
+    is_confirming: bool,
+}
+
+#[component]
+fn Headline(HeadlineProps { text, is_confirming }: &HeadlineProps) -> Html {
+    // A lesson's button can open the question, which then replaces the lesson and that button.
+    use_effect_with(*is_confirming, |&is_confirming| {
+        if is_confirming {
+            browser::focus_without_scrolling(HEADLINE_ID);
+        }
+    });
+    html! { <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ *text }</h1> }
 }
 
 /// Renders the choice between merging a link, and putting it in the place of the work here.
