@@ -2,7 +2,7 @@
 //! and that deleted ones do not.
 
 use super::change::wait_for_focus;
-use super::homework::{WRONG, answer_terms};
+use super::homework::{RIGHT, WRONG, answer_terms};
 use super::storage::FILL_STORAGE;
 use e2e::Page;
 
@@ -95,7 +95,7 @@ pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(pag
     answer_terms(page, page.address(), WRONG).await;
     page.run("localStorage.setItem('raftbank/format', '99')", vec![]).await;
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
-    page.sidebar().button("S1, from term").click().await;
+    page.sidebar().button(RIGHT).click().await;
     page.sidebar().button("Not yours? Start afresh").click().await;
     wait_for_focus(page, "hand-in-headline").await;
     page.sidebar().button("Delete them").click().await;
