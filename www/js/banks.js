@@ -30,6 +30,8 @@ window.raftbankArchive = (() => {
       try {
         const requests = work(transaction.objectStore("entries"), transaction.objectStore("keys"));
         results = Promise.all(requests.map(result));
+        // It must not wait for this page, which WebKit may freeze in its cache: later pages would wait too.
+        transaction.commit?.();
       } catch (error) {
         // An entry must never be stored without its keys.
         results = Promise.reject(error);

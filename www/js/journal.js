@@ -11,7 +11,12 @@ window.raftbankJournal = (() => {
   let written = Promise.resolve();
 
   /** @type {<T>(query: (store: IDBObjectStore) => IDBRequest<T>) => Promise<T>} */
-  const read = (query) => result(query(database.transaction("journal").objectStore("journal")));
+  const read = (query) => {
+    const transaction = database.transaction("journal");
+    const answer = result(query(transaction.objectStore("journal")));
+    transaction.commit?.(); // As in banks.js, it must not wait for a page that is frozen.
+    return answer;
+  };
   // The first time it is asked for while the engine is still on its way. A frame keeps nothing.
   let early = /[#&]view=embed/.test(location.hash) ? undefined : connect("raftbank", "journal");
   early?.catch(() => {}); // Whoever opens it hears of that.

@@ -130,11 +130,23 @@ window.raftbankWork = (() => {
   }
 
   /**
+   * Reads all copies. WebKit freezes a page in its back/forward cache with its transaction, which every
+   * later page would wait for. So leaving aborts it: the next synchronisation makes up for that.
+   * @param {IDBObjectStore} copies
+   */
+  function readCopies(copies) {
+    /** @param {PageTransitionEvent} event */
+    const abort = ({ persisted }) => persisted && copies.transaction.abort();
+    addEventListener("pagehide", abort, { once: true });
+    return result(copies.getAll()).finally(() => removeEventListener("pagehide", abort));
+  }
+
+  /**
    * Brings IndexedDB up to date, and resolves once it is flushed.
    * @param {IDBObjectStore} copies
    */
   async function updateCopies(copies) {
-    for (const version of reconcile(await result(copies.getAll()))) copies.put(version, version.key);
+    for (const version of reconcile(await readCopies(copies))) copies.put(version, version.key);
     await new Promise((resolve, reject) => {
       copies.transaction.oncomplete = resolve;
       copies.transaction.onabort = () => reject(copies.transaction.error);
@@ -167,7 +179,7 @@ window.raftbankWork = (() => {
   }
 
   // The copies are read while the engine is still loading.
-  const early = inTime(openCopies("readonly").then((copies) => result(copies.getAll())));
+  const early = inTime(openCopies("readonly").then(readCopies));
   early.catch(() => {});
 
   // Follow other tabs, so that a cleared localStorage does not bring back what they have since changed.

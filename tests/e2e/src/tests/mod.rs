@@ -265,6 +265,7 @@ pub(crate) const TESTS: &[Test] = tests![
     high_speed::a_full_storage_stops_servers_at_top_speed,
     high_speed::patched_drawings_equal_new_ones [Firefox, WebKit],
     high_speed::the_controls_stay_in_place_when_the_page_falls_behind,
+    single_writer::a_cached_page_holds_up_no_database [WebKit],
     single_writer::a_cached_page_loses_no_payment [Firefox, WebKit],
     single_writer::two_tabs_without_locks_lose_no_payment [Firefox],
     single_writer::a_superseded_tab_writes_nothing,

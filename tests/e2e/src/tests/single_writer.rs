@@ -19,6 +19,36 @@ async fn all_servers_recover(page: &Page, balance: u64) {
     page.assert_no_violations().await;
 }
 
+/// WebKit freezes a page in its back/forward cache, even in the middle of a transaction.
+pub(crate) async fn a_cached_page_holds_up_no_database(page: &Page) {
+    const KEEP_DATABASES_BUSY: &str = "
+        raftbankWork.set('raftbank-student', arguments[0]);
+        const repeat = async (use) => { for (;;) await use(); };
+        repeat(() => raftbankWork.synchronise());
+        repeat(() => raftbankArchive.list());
+        repeat(() => raftbankArchive.remove('no such bank'));
+        repeat(() => raftbankJournal.read(1e9));";
+    const LOCK_EACH_DATABASE: &str = "
+        const { connect, result, inTime } = raftbankIndexedDb;
+        const lock = async ([name, store]) => {
+          const database = await connect(name);
+          await result(database.transaction(store, 'readwrite').objectStore(store).count());
+          database.close();
+        };
+        const stores = { raftbank: 'journal', 'raftbank-banks': 'entries', 'raftbank-work': 'work' };
+        return inTime(Promise.all(Object.entries(stores).map(lock))).then(() => 'free', String)";
+    page.state().await;
+    // The moment of leaving cannot be chosen, so try several.
+    for visit in 1..=8 {
+        let name = format!("Ada {visit}");
+        page.run(KEEP_DATABASES_BUSY, vec![name.as_str().into()]).await;
+        page.go_afresh(page.address()).await;
+        page.state().await;
+        assert_eq!(page.run(LOCK_EACH_DATABASE, vec![]).await, "free");
+        assert_eq!(page.run("return raftbankWork.get('raftbank-student')", vec![]).await, name);
+    }
+}
+
 /// WebKit releases the lock of a page that enters its back/forward cache, and restores the page
 /// without it.
 pub(crate) async fn a_cached_page_loses_no_payment(page: &Page) {
