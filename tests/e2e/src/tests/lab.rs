@@ -260,9 +260,17 @@ pub(crate) async fn the_address_follows_a_burst_of_edits(page: &Page) {
     shows_after_reload(7).await;
 
     // A reload that overlaps the delayed write leaves WebKit at the old address, without its state.
-    edit(8, "window.oldAddress = location.href").await;
-    wait_for_fragment(page, &address(8)).await;
-    page.run(&format!("history.replaceState(null, '', window.oldAddress), {reload}"), vec![]).await;
+    // A busy page handles the edits late, so only the write knows which address it has replaced.
+    // Now and then the last edit gets its turn at once, and the burst must be repeated.
+    let replaced = "return JSON.parse(sessionStorage.getItem('raftbank-address'))?.from.address";
+    let old = page
+        .wait_for("the last edit's write is delayed", async || {
+            edit(8, "null").await;
+            wait_for_fragment(page, &address(8)).await;
+            Some(page.run(replaced, vec![]).await).filter(|old| old.is_string())
+        })
+        .await;
+    page.run(&format!("history.replaceState(null, '', arguments[0]), {reload}"), vec![old]).await;
     shows_after_reload(8).await;
 
     // A link to the old address is another entry, even after a reload.
