@@ -48,6 +48,7 @@ window.raftbankOwnLog = (() => {
       log.put(files, FILES);
       log.put(wording, WORDING);
     }
+    log.transaction.commit?.(); // As in banks.js, it must not wait for a page that is frozen.
     return written;
   }
 
@@ -64,7 +65,9 @@ window.raftbankOwnLog = (() => {
       }
       try {
         const log = await store("readonly");
-        const [files, wording] = await Promise.all([result(log.get(FILES)), result(log.get(WORDING))]);
+        const answers = Promise.all([result(log.get(FILES)), result(log.get(WORDING))]);
+        log.transaction.commit?.();
+        const [files, wording] = await answers;
         // Earlier releases kept a single file.
         return files && { files: [files].flat(), wording: wording ?? "{}", isNew: false };
       } catch {

@@ -27,24 +27,31 @@ pub(crate) async fn a_cached_page_holds_up_no_database(page: &Page) {
         repeat(() => raftbankWork.synchronise());
         repeat(() => raftbankArchive.list());
         repeat(() => raftbankArchive.remove('no such bank'));
-        repeat(() => raftbankJournal.read(1e9));";
+        repeat(() => raftbankJournal.read(1e9));
+        repeat(() => raftbankOwnLog.first());
+        repeat(() => raftbankOwnLog.write([], '{}'));";
     const LOCK_EACH_DATABASE: &str = "
         const { connect, result, inTime } = raftbankIndexedDb;
         const lock = async ([name, store]) => {
-          const database = await connect(name);
+          const database = await connect(name, store);
           await result(database.transaction(store, 'readwrite').objectStore(store).count());
           database.close();
         };
-        const stores = { raftbank: 'journal', 'raftbank-banks': 'entries', 'raftbank-work': 'work' };
-        return inTime(Promise.all(Object.entries(stores).map(lock))).then(() => 'free', String)";
+        const stores = {
+          raftbank: 'journal', 'raftbank-banks': 'entries', 'raftbank-work': 'work', 'raftbank-own-log': 'log',
+        };
+        const heldUp = (entry) => inTime(lock(entry)).then(() => '', (error) => `${entry[0]}: ${error}. `);
+        return Promise.all(Object.entries(stores).map(heldUp)).then((errors) => errors.join('') || 'free')";
     page.state().await;
+    // A page that is frozen while it creates a database still holds that one up, so create the log's first.
+    page.run("return raftbankOwnLog.write([], '{}')", vec![]).await;
     // The moment of leaving cannot be chosen, so try several.
     for visit in 1..=8 {
         let name = format!("Ada {visit}");
         page.run(KEEP_DATABASES_BUSY, vec![name.as_str().into()]).await;
         page.go_afresh(page.address()).await;
         page.state().await;
-        assert_eq!(page.run(LOCK_EACH_DATABASE, vec![]).await, "free");
+        assert_eq!(page.run(LOCK_EACH_DATABASE, vec![]).await, "free", "after visit {visit}");
         assert_eq!(page.run("return raftbankWork.get('raftbank-student')", vec![]).await, name);
     }
 }
