@@ -77,6 +77,8 @@ pub(crate) async fn a_stuck_payment_is_explained_and_unblocked(page: &Page) {
 }
 
 async fn make_payment_stuck(page: &Page) {
+    // Until a follower has answered, the leader sends it no further block that could be cut off.
+    page.wait_until("a majority has answered", async || page.commit_index().await > 0).await;
     let leader = page.leader().await;
     page.pause().await;
     let others = (1..=5).map(|number| format!("S{number}")).filter(|id| *id != leader);
