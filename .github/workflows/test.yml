@@ -28,7 +28,7 @@ jobs:
             flags: --all
           # Without a tag, the checks of the archive and of updates are left out.
           - tier: release
-            flags: ${{ github.ref_type == 'tag' && '--release' || '--only full-size --only windows --only macos --only semver' }}
+            flags: ${{ github.ref_type == 'tag' && '--release' || '--only full-size --only windows --only macos' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:

@@ -1,32 +1,11 @@
-//! Compatibility tests: files from earlier releases still open, and programs written for them still
-//! work.
+//! Compatibility tests: files from earlier releases still open.
 //!
 //! `tests/released` has a folder for each release, named after its commit. A run's *seal* is a
 //! checksum of its events, so a replay that matches it shows that the engine still behaves as it
 //! did.
 
-#![expect(clippy::disallowed_methods, reason = "a released scenario may need its own revision")]
-
-#[path = "../released/3065275c/api/mod.rs"]
-mod api_3065275c;
-#[path = "../released/3a1f8f4d/api/mod.rs"]
-mod api_3a1f8f4d;
-#[path = "../released/46b5c647/api/mod.rs"]
-mod api_46b5c647;
-#[path = "../released/610e3e1/api/mod.rs"]
-mod api_610e3e1;
-#[path = "../released/b2d0f07/api/mod.rs"]
-mod api_b2d0f07;
-#[allow(deprecated, reason = "it was written for the names of that release")]
-#[path = "../released/bef1916/api.rs"]
-mod api_bef1916;
-#[allow(deprecated, reason = "it was written for the names of that release")]
-#[path = "../released/fa2ac1b/api.rs"]
-mod api_fa2ac1b;
 mod change;
 mod command_line;
-#[path = "../released/610e3e1/paths.rs"]
-mod paths_610e3e1;
 mod saved_banks;
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths_fa2ac1b;

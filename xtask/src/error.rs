@@ -16,8 +16,6 @@ pub(crate) enum TaskError {
     Exit { command: String, status: ExitStatus },
     #[error("cargo did not report {0}")]
     NotReported(String),
-    #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
-    ApiChanged(Vec<&'static str>),
     #[error("some steps did not pass. To repeat them: cargo xtask test --only {}", .0.join(" --only "))]
     StepsFailed(Vec<&'static str>),
 

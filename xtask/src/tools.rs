@@ -24,9 +24,6 @@ const TRUNK: &str = "0.21.14";
 /// A geckodriver version that supports current Firefox releases.
 const GECKODRIVER: &str = "0.37.1";
 
-/// This version reads the rustdoc JSON of this project's Rust.
-const SEMVER_CHECKS: &str = "0.51.0";
-
 /// The mdBook that makes the manual's pages. conda-forge has this version too.
 const MDBOOK: &str = "0.5.2";
 
@@ -71,8 +68,6 @@ pub(crate) enum Need {
     ShellCheck,
     /// The etcd server, whose logs a test reads on Linux.
     Etcd,
-    /// cargo-semver-checks.
-    SemverChecks,
     /// The generator of the licence notices.
     CargoAbout,
     /// curl, for the tests of downloading a browser.
@@ -108,7 +103,6 @@ pub(crate) fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
             run(build_env.command(NPM).arg("ci").args(flags))
         }
         Need::Etcd => system_packages::provide_etcd(build_env),
-        Need::SemverChecks => provide_tool(build_env, &semver_checks()),
         Need::CargoAbout => provide_tool(build_env, &cargo_about()),
     }
 }
@@ -185,11 +179,6 @@ fn geckodriver() -> Tool {
 
 fn mdbook() -> Tool {
     Tool { features: "search", ..Tool::new(&["mdbook"], MDBOOK) }
-}
-
-fn semver_checks() -> Tool {
-    let tool = Tool::new(&["cargo-semver-checks"], SEMVER_CHECKS);
-    Tool { duration: "about 3 minutes", source: Source::Registry, ..tool }
 }
 
 fn cargo_about() -> Tool {

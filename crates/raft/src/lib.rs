@@ -103,8 +103,7 @@
 
 // Items that only the Raftbank simulator needs are marked `cfg_attr(doc, doc(hidden), deprecated)`.
 // That leaves them out of this crate's documentation without giving any caller a warning.
-// cargo-semver-checks reads the documentation, and keeps checking a hidden item only if it is
-// deprecated. For a struct, mark the re-export: a hidden definition gets no auto traits in the docs.
+// For a struct, mark the re-export: a hidden definition gets no auto traits in the docs.
 
 pub mod base;
 mod check_quorum;

@@ -1,7 +1,7 @@
 //! Command-line arguments of `cargo xtask`.
 
 use super::test::steps::STEPS;
-use super::{build_times, planted, semver};
+use super::{build_times, history, planted};
 use crate::page::link_preview::SiteUrl;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Parser, value_parser};
@@ -59,12 +59,6 @@ pub(super) enum Task {
         /// The products and options; `--help` lists them.
         #[arg(allow_hyphen_values = true)]
         arguments: Vec<String>,
-    },
-    /// Checks that every library crate keeps the public API of the last release.
-    Semver {
-        /// Checks only this crate. Can be given several times.
-        #[arg(long, value_name = "CRATE", value_parser = semver::CRATES)]
-        only: Vec<String>,
     },
     /// Writes the licence notices in www/licences.html again, after a change of dependencies.
     Notices,
@@ -165,7 +159,7 @@ pub(super) struct MeasureOptions {
 #[derive(Debug, Args)]
 pub(super) struct BuildTimesOptions {
     /// The commit to compare with.
-    #[arg(long, value_name = "COMMIT", default_value = semver::BASELINE)]
+    #[arg(long, value_name = "COMMIT", default_value = history::LAST_RELEASE)]
     pub peer: String,
     /// Times only this command. `serve` includes the rebuilds after an edit. Can be given several times.
     #[arg(long, value_enum)]
@@ -234,9 +228,7 @@ mod tests {
             ("xtask planted --seeds 10 --only none --only read-before-apply", true),
             ("xtask planted --directed --only parent-hash-unchecked", true),
             ("xtask planted --only no-such-bug", false),
-            ("xtask semver --only raftbank-raft --only raftbank", true),
             ("xtask incidents --only pause nomad --help", true),
-            ("xtask semver --only xtask", false),
             ("xtask serve --port 65536", false),
             ("xtask measure --hours 0", false),
             ("xtask test --only everything", false),

@@ -8,6 +8,9 @@ use crate::files::temporary_folder;
 use std::path::PathBuf;
 use tempfile::TempDir;
 
+/// The commit of release 0.8.0.
+pub(super) const LAST_RELEASE: &str = "ecdc76fce035d9f09fca634c98cdacb8fe7f6dc8";
+
 /// Fails unless the clone has a release's commit. The error says whether git can fetch it.
 pub(super) fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> {
     let git = |arguments: &[&str]| output_of(build_env.command("git").args(arguments));

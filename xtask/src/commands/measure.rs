@@ -2,7 +2,6 @@
 
 use super::args::MeasureOptions;
 use super::prerequisites::provide_all;
-use super::semver::BASELINE;
 use super::test::weigh;
 use super::{history, programs};
 use crate::browser::Browser;
@@ -44,9 +43,9 @@ pub(super) fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Resu
 
 /// Returns the last release's published page, which its own command builds once for each user.
 fn released_page(build_env: &BuildEnv) -> Result<PathBuf> {
-    let folder = history::cache_of(BASELINE)?.join("published");
+    let folder = history::cache_of(history::LAST_RELEASE)?.join("published");
     if !page::is_page(&folder) {
-        let sources = history::export(build_env, BASELINE)?;
+        let sources = history::export(build_env, history::LAST_RELEASE)?;
         println!("Building the last release's page into {} (once).", folder.display());
         let mut cargo = build_env.cargo();
         cargo.current_dir(&sources).env("CARGO_TARGET_DIR", "target");

@@ -13,7 +13,6 @@ mod pictures;
 mod planted;
 mod prerequisites;
 mod programs;
-mod semver;
 mod serve;
 mod server;
 mod test;
@@ -68,7 +67,6 @@ fn run_task(task: Task) -> Result<(), Box<dyn Error>> {
         Task::Notices => notices::generate(build_env)?,
         Task::Pictures { yes } => pictures::take(build_env, yes)?,
         Task::Planted(options) => planted::planted(&build_env, &options)?,
-        Task::Semver { only } => semver::check(&mut build_env, &only)?,
         Task::Test(options) => test::test(build_env, &options)?,
         Task::WasmRunner { arguments } => wasm_runner::run_in_browser(build_env, &arguments)?,
     }

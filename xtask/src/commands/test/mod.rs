@@ -148,8 +148,7 @@ mod tests {
     use super::*;
     use crate::bare_machine::{install_stand_in, on_bare_machine};
     use crate::child::run;
-    use crate::commands::history::require_commit;
-    use crate::commands::semver::BASELINE;
+    use crate::commands::history::{LAST_RELEASE, require_commit};
     use std::sync::atomic::{AtomicBool, Ordering};
 
     static HAS_RUN: AtomicBool = AtomicBool::new(false);
@@ -192,7 +191,7 @@ mod tests {
     }
 
     const NEEDS_HISTORY: Step =
-        Step::new(Default, "first", "", |context| require_commit(&context.build_env, BASELINE));
+        Step::new(Default, "first", "", |context| require_commit(&context.build_env, LAST_RELEASE));
 
     #[test]
     fn without_the_history_only_the_steps_that_need_it_are_lost() {

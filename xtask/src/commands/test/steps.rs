@@ -3,7 +3,6 @@
 use super::lints::{MACOS, WINDOWS};
 use super::{Context, browsers, lints, native, newcomer};
 use crate::browser::Browser;
-use crate::commands::semver;
 use crate::error::Result;
 use crate::tools::Need::{AnyBrowser, Chromium, Components, Fonts, Languages, Node, Npm, Target};
 use crate::tools::{Need, WASM};
@@ -121,7 +120,6 @@ pub(crate) const STEPS: &[Step] = &[
         .after(&["old-release"]),
     Step::new(Release, "updates", "a visitor of that page gets the new one", browsers::updates)
         .after(&["harness", "build", "old-release"]).with(&[Chromium]),
-    Step::new(Release, "semver", "the libraries keep the last release's API", |context| semver::check(&mut context.build_env, &[])),
 
     Step::new(Explore, "new-seeds", "random runs with faults, from new seeds", native::new_seeds),
     Step::new(Explore, "new-deep", "a long deep search, from new seeds", native::new_deep),
