@@ -45,7 +45,7 @@ pub struct TextFile {
     /// Its name, after those of the ZIP files and folders around it.
     pub path: String,
     pub text: Result<String, DecodeError>,
-    /// A sentence for the user, such as that of [`encoding_note`](crate::encoding_note).
+    /// A sentence for the user, if its name may be garbled or its text incomplete.
     pub note: Option<&'static str>,
 }
 

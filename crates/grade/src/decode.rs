@@ -1,4 +1,4 @@
-//! Decodes a file of links, in any of the encodings in which Excel saves text.
+//! Decodes a file of links, or says why it cannot be searched.
 
 use crate::{FILES_MAX, UNPACKED_BYTES_MAX};
 use raftbank_input::{self as input, InputError};
@@ -34,27 +34,11 @@ pub enum DecodeError {
     NotText,
 }
 
-/// Decodes UTF-8 or UTF-16, and takes any other text for Windows-1252. Links are ASCII, so a wrong
-/// guess can garble a form's cells, but no grade and no name in a link.
+/// Decodes a file, unless it is a document or a workbook.
 pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
     match bytes {
-        [b'P', b'K', 3, 4, ..] => return Err(DecodeError::Zip),
-        [0xd0, 0xcf, 0x11, 0xe0, ..] => return Err(DecodeError::Office),
-        _ => {}
+        [b'P', b'K', 3, 4, ..] => Err(DecodeError::Zip),
+        [0xd0, 0xcf, 0x11, 0xe0, ..] => Err(DecodeError::Office),
+        _ => Ok(input::decode(bytes)?),
     }
-    match input::decode(bytes) {
-        Err(InputError::Encoding { .. }) => {
-            Ok(input::normalize(&encoding_rs::WINDOWS_1252.decode(bytes).0))
-        }
-        decoded => Ok(decoded?),
-    }
-}
-
-/// Returns a sentence for the user if [`decode`] has to guess the encoding of these bytes.
-pub fn encoding_note(bytes: &[u8]) -> Option<&'static str> {
-    let is_guessed = matches!(input::decode(bytes), Err(InputError::Encoding { .. }));
-    is_guessed.then_some(
-        "It is not UTF-8, and was read as Windows-1252, which is a guess. If letters look wrong, \
-         save it as CSV UTF-8.",
-    )
 }

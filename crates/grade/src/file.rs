@@ -1,9 +1,8 @@
 //! Extracts the text of one file. Pictures are left out, so that the limits apply only to text.
 
 use crate::decode::CONTAINER_BYTES_MAX;
-use crate::{DecodeError, decode, encoding_note, mime};
-use encoding_rs::WINDOWS_1252;
-use raftbank_input::{InputError, MAX_BYTES};
+use crate::{DecodeError, decode, mime};
+use raftbank_input::{self as input, InputError, MAX_BYTES};
 use std::io::{self, Read};
 
 /// The length of a file's beginning that shows its kind.
@@ -23,7 +22,7 @@ pub(crate) enum Kind {
     Other,
 }
 
-/// The text of a file, and a sentence for the user if it may be garbled or incomplete.
+/// The text of a file, and a sentence for the user if it may be incomplete.
 pub(crate) struct Extract {
     pub text: String,
     pub note: Option<&'static str>,
@@ -78,7 +77,7 @@ pub(crate) fn extract(bytes: &[u8]) -> Result<Extract, DecodeError> {
         Kind::Picture => Err(DecodeError::Picture),
         Kind::SavedMail => of_mail(bytes),
         Kind::Zip | Kind::Other => match decode(bytes) {
-            Ok(text) => Ok(Extract { text, note: encoding_note(bytes) }),
+            Ok(text) => Ok(Extract { text, note: None }),
             Err(DecodeError::Input(InputError::Binary)) => of_binary(bytes),
             Err(DecodeError::Input(InputError::TooLong)) => match decode(&bytes[..HEAD_BYTES]) {
                 Err(DecodeError::Input(InputError::Binary)) => Err(DecodeError::NotText),
@@ -117,14 +116,10 @@ fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
         if text.len() + line.len() >= MAX_BYTES {
             return Err(DecodeError::TooMuchText);
         }
-        match str::from_utf8(line) {
-            Ok(line) => text += line,
-            Err(_) => text += &WINDOWS_1252.decode_without_bom_handling(line).0,
-        }
-        text.push('\n');
+        text += &input::text(&[line, b"\n"].concat());
     }
     text.pop();
-    Ok(Extract { text: decode(text.replace('\0', "").as_bytes())?, note: None })
+    Ok(Extract { text: input::document(&text.replace('\0', ""))?, note: None })
 }
 
 fn start_of_picture(line: &[u8], is_image_part: bool) -> Option<&[u8]> {
@@ -147,9 +142,10 @@ fn of_binary(bytes: &[u8]) -> Result<Extract, DecodeError> {
     if links.is_empty() {
         return Err(DecodeError::NotText);
     }
-    Ok(match raftbank_input::decode(&bytes) {
+    let is_of_text = |byte: &u8| !byte.is_ascii_control() || byte.is_ascii_whitespace();
+    Ok(match input::decode(&bytes) {
         // It was text with stray zero bytes.
-        Ok(text) => Extract { text, note: None },
-        Err(_) => Extract { text: links.join(" "), note: Some(ONLY_LINKS) },
+        Ok(text) if bytes.iter().all(is_of_text) => Extract { text, note: None },
+        _ => Extract { text: links.join(" "), note: Some(ONLY_LINKS) },
     })
 }

@@ -60,7 +60,7 @@ mod zip_entry;
 
 pub use archive::{FILES_MAX, TextFile, UNPACKED_BYTES_MAX, is_hidden, unpack};
 pub use class::Class;
-pub use decode::{DecodeError, decode, encoding_note};
+pub use decode::{DecodeError, decode};
 pub use error::GradeError;
 #[doc(hidden)]
 pub use file::{HEAD_BYTES, bytes_needed, read_needed};

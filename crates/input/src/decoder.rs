@@ -1,96 +1,61 @@
-//! A streaming decoder that converts UTF-8 or UTF-16 to UTF-8 with `\n` line endings.
-//!
-//! A large file arrives in pieces, and a piece may end inside a character or a `\r\n`. The decoder
-//! holds such an end back until the next piece.
+//! Turns bytes into text. `encoding_rs` reads a byte order mark and decodes, and `chardetng` tells
+//! UTF-8 from the code pages in which spreadsheets save.
 
-use std::iter;
+use crate::line_endings::LineEndings;
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
-/// The number of bytes needed to detect the encoding.
-const HEAD: usize = 4;
+/// The number of bytes at the start of a large file that choose its encoding.
+const SAMPLE_BYTES: usize = 16 << 10;
 
-#[derive(Clone, Copy, Debug)]
-enum Encoding {
-    Utf8,
-    Utf16Le,
-    Utf16Be,
+/// Decodes a file piece by piece, and ends its lines with `\n`. The result does not depend on where
+/// the pieces end.
+#[derive(Debug, Default)]
+pub struct Decoder {
+    /// The pieces so far, until they are enough to choose the encoding.
+    start: Vec<u8>,
+    decoder: Option<encoding_rs::Decoder>,
+    line_endings: LineEndings,
 }
 
-/// Decodes a file piece by piece. The result does not depend on where the pieces end. Invalid UTF-8
-/// is passed through, because the log parser tolerates it.
-#[derive(Clone, Debug, Default)]
-pub struct Decoder {
-    encoding: Option<Encoding>,
-    /// Bytes that cannot be decoded before the next piece.
-    pending: Vec<u8>,
-    /// The number of trailing carriage returns so far. If a line feed follows, they are part of
-    /// that line ending.
-    returns: usize,
+/// Decodes a whole file, and ends its lines with `\n`.
+pub fn text(bytes: &[u8]) -> String {
+    let text = decode(&mut decoder_for(bytes, true), bytes, true);
+    LineEndings::default().convert(text, true)
 }
 
 impl Decoder {
     /// Returns the text that this piece completes. The last piece flushes what was held back.
-    pub fn decode(&mut self, piece: &[u8], is_last: bool) -> Vec<u8> {
-        self.pending.extend_from_slice(piece);
-        if self.encoding.is_none() && (self.pending.len() >= HEAD || is_last) {
-            let (encoding, mark_length) = detect(&self.pending);
-            self.encoding = Some(encoding);
-            self.pending.drain(..mark_length);
-        }
-        let text = match self.encoding {
-            None => Vec::new(),
-            Some(Encoding::Utf8) => std::mem::take(&mut self.pending),
-            Some(Encoding::Utf16Le) => self.take_utf16(u16::from_le_bytes),
-            Some(Encoding::Utf16Be) => self.take_utf16(u16::from_be_bytes),
+    pub fn decode(&mut self, piece: &[u8], is_last: bool) -> String {
+        let text = match &mut self.decoder {
+            Some(decoder) => decode(decoder, piece, is_last),
+            None => {
+                self.start.extend_from_slice(piece);
+                if self.start.len() <= SAMPLE_BYTES && !is_last {
+                    return String::new();
+                }
+                let start = std::mem::take(&mut self.start);
+                let sample = &start[..start.len().min(SAMPLE_BYTES)];
+                let decoder = decoder_for(sample, sample.len() == start.len());
+                decode(self.decoder.insert(decoder), &start, is_last)
+            }
         };
-        let mut text = self.convert_line_endings(text);
-        if is_last {
-            // No line feed can follow these returns, and half a character can never be completed.
-            text.extend(iter::repeat_n(b'\n', self.returns));
-            if !self.pending.is_empty() {
-                text.extend("\u{fffd}".as_bytes());
-            }
-        }
-        text
-    }
-
-    fn take_utf16(&mut self, unit: fn([u8; 2]) -> u16) -> Vec<u8> {
-        let mut units: Vec<u16> = self.pending.as_chunks().0.iter().copied().map(unit).collect();
-        // Hold back a high surrogate, since its other half is in the next piece.
-        units.pop_if(|last| (0xd800..0xdc00).contains(last));
-        self.pending.drain(..units.len() * 2);
-        String::from_utf16_lossy(&units).into_bytes()
-    }
-
-    fn convert_line_endings(&mut self, text: Vec<u8>) -> Vec<u8> {
-        if self.returns == 0 && !text.contains(&b'\r') {
-            return text;
-        }
-        let mut converted = Vec::with_capacity(text.len());
-        for byte in text {
-            if byte == b'\r' {
-                self.returns += 1;
-                continue;
-            }
-            // Returns before a line feed belong to it. Elsewhere, each one ends a line by itself.
-            let returns = std::mem::take(&mut self.returns);
-            if byte != b'\n' {
-                converted.extend(iter::repeat_n(b'\n', returns));
-            }
-            converted.push(byte);
-        }
-        converted
+        self.line_endings.convert(text, is_last)
     }
 }
 
-/// Returns the encoding and the length of its byte order mark. Without a mark, UTF-16 is recognized
-/// by the zero bytes in its first two characters.
-fn detect(head: &[u8]) -> (Encoding, usize) {
-    match head {
-        [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
-        [0xff, 0xfe, ..] => (Encoding::Utf16Le, 2),
-        [0xfe, 0xff, ..] => (Encoding::Utf16Be, 2),
-        [b'\t'..=b'~', 0, b'\t'..=b'~', 0, ..] => (Encoding::Utf16Le, 0),
-        [0, b'\t'..=b'~', 0, b'\t'..=b'~', ..] => (Encoding::Utf16Be, 0),
-        _ => (Encoding::Utf8, 0),
-    }
+fn decoder_for(sample: &[u8], is_whole: bool) -> encoding_rs::Decoder {
+    // The escapes of ISO-2022-JP are those of a terminal's colours too.
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(sample, is_whole);
+    // A short file says little about its language. With this domain, a doubt goes to Windows-1252.
+    detector.guess(Some(b"uk"), Utf8Detection::Allow).new_decoder()
+}
+
+fn decode(decoder: &mut encoding_rs::Decoder, bytes: &[u8], is_last: bool) -> String {
+    let length = decoder.max_utf8_buffer_length(bytes.len()).expect("a file fits into memory");
+    let mut text = String::with_capacity(length);
+    // There is room for all of it, and a malformed sequence becomes U+FFFD.
+    let _ = decoder.decode_to_string(bytes, &mut text, is_last);
+    text.shrink_to_fit();
+    text
 }

@@ -11,20 +11,21 @@
 //!
 //! # Caveats
 //!
-//! - Legacy 8-bit encodings (code pages) cannot be told apart, so they are refused instead of
-//!   guessed. Only grading guesses, in `raftbank-grade`.
+//! - A file does not name its code page. Those of Central Europe and Turkey are taken for
+//!   Windows-1252, and so may any other in a very short file. That changes how names look.
 
 mod decoder;
+mod line_endings;
 mod link;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
-pub use decoder::Decoder;
+pub use decoder::{Decoder, text};
 #[doc(hidden)]
 pub use link::repair_fragment;
 pub use link::{Fragment, Link, LinkOptions, Pair};
 
+use line_endings::LineEndings;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use std::borrow::Cow;
@@ -40,29 +41,34 @@ pub enum InputError {
     TooLong,
     #[error("it is empty")]
     Empty,
-    #[error("it is not text in UTF-8 or UTF-16. Save a spreadsheet as CSV, and unpack an archive")]
+    #[error(
+        "it is not text, or it is UTF-16 without a byte order mark. Save a spreadsheet as CSV, \
+         unpack an archive, and save text as UTF-8"
+    )]
     Binary,
-    #[error("line {line} is not valid UTF-8. Save the file as UTF-8")]
-    Encoding { line: usize },
 }
 
-/// Decodes a UTF-8 or UTF-16 file, dropping its byte order mark and converting line endings to
-/// `\n`.
+/// Returns the [`text`] of a file as a [`document`].
 pub fn decode(bytes: &[u8]) -> Result<String, InputError> {
     if bytes.len() > MAX_BYTES {
         return Err(InputError::TooLong);
     }
-    let text = Decoder::default().decode(bytes, true);
+    document(&text(bytes))
+}
+
+/// Checks that a text has something to read, and returns it [normalized](normalize).
+pub fn document(text: &str) -> Result<String, InputError> {
+    if text.len() > MAX_BYTES {
+        return Err(InputError::TooLong);
+    }
+    let text = normalize(text);
     if text.trim_ascii().is_empty() {
         return Err(InputError::Empty);
     }
-    if text.contains(&0) {
+    if text.contains('\0') {
         return Err(InputError::Binary);
     }
-    String::from_utf8(text).map(without_code_fence).map_err(|error| {
-        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        InputError::Encoding { line: valid.split(|byte| *byte == b'\n').count() }
-    })
+    Ok(without_code_fence(text))
 }
 
 /// Removes the Markdown fence around a code block copied from a chat, and keeps the line numbers.
@@ -75,10 +81,10 @@ fn without_code_fence(text: String) -> String {
     inner().unwrap_or(text)
 }
 
-/// Like [`decode`], for text that a program or a text field has decoded already.
-#[doc(hidden)]
+/// Drops a byte order mark, and converts line endings to `\n`.
 pub fn normalize(text: &str) -> String {
-    String::from_utf8_lossy(&Decoder::default().decode(text.as_bytes(), true)).into_owned()
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    LineEndings::default().convert(text.to_owned(), true)
 }
 
 /// Undoes a word processor's curly quotes and no-break spaces in JSON. Valid JSON is returned

@@ -4,12 +4,43 @@ use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-fn encodings(text: &str) -> Vec<Vec<u8>> {
-    let encode = |text: String| {
-        let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect();
-        [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), text.clone().into_bytes()]
-    };
-    [text.to_owned(), format!("\u{feff}{text}")].into_iter().flat_map(encode).collect()
+fn encodings(text: &str) -> [Vec<u8>; 4] {
+    let marked = format!("\u{feff}{text}");
+    let utf16 = |unit: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(unit).collect();
+    [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), marked.clone().into(), text.into()]
+}
+
+fn in_pieces(bytes: &[u8], size: usize) -> String {
+    let mut decoder = Decoder::default();
+    let text: String = bytes.chunks(size).map(|piece| decoder.decode(piece, false)).collect();
+    text + &decoder.decode(&[], true)
+}
+
+#[test]
+fn a_long_file_is_decoded_alike_in_pieces_of_any_size() {
+    let text = "é“💛 took 5µs\n".repeat(2000);
+    for bytes in encodings(&text.replace('\n', "\r\n")) {
+        for size in [1, 7, 16 << 10, 1 << 20] {
+            assert!(in_pieces(&bytes, size) == text, "pieces of {size}");
+        }
+    }
+}
+
+#[test]
+fn the_code_pages_of_spreadsheets_are_decoded() {
+    use encoding_rs::{GBK, SHIFT_JIS, WINDOWS_1251, WINDOWS_1252};
+    for (encoding, text) in [
+        (WINDOWS_1252, "From,To,Amount\nJosé,Zoë,10\n"),
+        (WINDOWS_1252, "Empfänger;Absender;Betrag\nBob;Alice;10,00 €\n"),
+        (WINDOWS_1252, "From,To,Amount\nAlice,Bob,£10.00\n"),
+        (WINDOWS_1252, "Date,Paid by,Paid to,Amount (£),Notes\n1/2/26,Sam,Jo,£12,tea\n"),
+        (WINDOWS_1252, "from;to;amount\nHélène;Héloïse;10\n"),
+        (WINDOWS_1251, "from;to;amount\nИван Петров;Мария;10\n"),
+        (SHIFT_JIS, "from,to,amount\n田中さくら,鈴木一郎,10円\n"),
+        (GBK, "付款人,收款人,金额\n张三,李四,10元\n"),
+    ] {
+        assert_eq!(decode(&encoding.encode(text).0).as_deref(), Ok(text));
+    }
 }
 
 proptest! {
@@ -20,11 +51,7 @@ proptest! {
         for ending in ["\n", "\r\n", "\r", "\r\r\n"] {
             for bytes in encodings(&text.replace('\n', ending)) {
                 prop_assert_eq!(&decode(&bytes).unwrap(), &text);
-                let mut decoder = Decoder::default();
-                let mut pieces: Vec<u8> =
-                    bytes.chunks(size).flat_map(|piece| decoder.decode(piece, false)).collect();
-                pieces.extend(decoder.decode(&[], true));
-                prop_assert_eq!(pieces, text.as_bytes());
+                prop_assert_eq!(&in_pieces(&bytes, size), &text);
             }
         }
     }
@@ -64,7 +91,7 @@ proptest! {
 #[test]
 fn non_text_input_is_refused_with_the_cause() {
     assert_eq!(decode(b" \r\n"), Err(InputError::Empty));
-    assert_eq!(decode(b"# A\r\ncaf\xe9"), Err(InputError::Encoding { line: 2 }));
+    assert_eq!(decode(b"A\0 \0B\0"), Err(InputError::Binary));
     assert_eq!(decode(b"\x1f\x8b\x08\0"), Err(InputError::Binary));
     assert_eq!(decode(&vec![b' '; MAX_BYTES + 1]), Err(InputError::TooLong));
 }

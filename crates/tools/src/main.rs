@@ -27,6 +27,12 @@ mod exports {
         root::hide();
     }
 
+    /// Decodes a file for the bank's page, which does not download the tables of the code pages.
+    #[wasm_bindgen]
+    pub fn text(bytes: &[u8]) -> String {
+        raftbank_input::text(bytes)
+    }
+
     /// Searches a script of Change Raft, and posts the progress and the result to the page.
     #[wasm_bindgen(js_name = searchChange)]
     pub fn search_change(script: &str) {

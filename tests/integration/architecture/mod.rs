@@ -38,7 +38,7 @@ fn nobody_compiles_what_they_did_not_come_for() {
         ("raftbank-bank", LINUX, ["raftbank-sim", "raftbank-ui", "raftbank-logs"]),
         ("raftbank-page", BROWSER, ["raftbank-tools", "raftbank-lab", "raftbank-logs"]),
         ("raftbank-page", BROWSER, ["raftbank-change", "rhai", "similar"]),
-        ("raftbank-page", BROWSER, ["raftbank-grade", "encoding_rs", "flate2"]),
+        ("raftbank-page", BROWSER, ["raftbank-grade", "mailparse", "flate2"]),
         ("raftbank", LINUX, ["raftbank-ui", "raftbank-tools", "criterion"]),
     ] {
         let found = dependencies(package, target);

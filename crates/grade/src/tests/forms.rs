@@ -81,11 +81,8 @@ fn mail_with_commas_is_no_table() {
 #[test]
 fn excels_encodings_are_decoded_and_a_workbook_is_refused() {
     let utf16: Vec<u8> = "\u{feff}Zoë €\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for (bytes, is_guess) in
-        [("\u{feff}Zoë €\r\n".as_bytes(), false), (&utf16, false), (b"Zo\xeb \x80\r\n", true)]
-    {
+    for bytes in ["\u{feff}Zoë €\r\n".as_bytes(), &utf16, b"Zo\xeb \x80\r\n"] {
         assert_eq!(decode(bytes).as_deref(), Ok("Zoë €\n"));
-        assert_eq!(encoding_note(bytes).is_some(), is_guess);
     }
     assert_eq!(decode(b"PK\x03\x04\x14\0"), Err(DecodeError::Zip));
 }

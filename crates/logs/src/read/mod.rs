@@ -52,7 +52,7 @@ const HEAD_BYTES: usize = 1024;
 
 /// An incremental log parser. It accepts chunks of any size, in time proportional to each chunk.
 /// [`FileSet`] does the same for several files, which may be compressed.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Reader {
     decoder: Decoder,
     /// The number of bytes pushed, before decoding.
@@ -118,7 +118,7 @@ impl Reader {
 
     /// Appends a chunk to the text, and parses the lines that it completes.
     fn decode(&mut self, piece: &[u8], is_last: bool) -> Result<(), Unusable> {
-        let piece = self.decoder.decode(piece, is_last);
+        let piece = self.decoder.decode(piece, is_last).into_bytes();
         let room = MAX_BYTES - self.text.len();
         self.is_cut |= piece.len() > room;
         self.text.extend_from_slice(&piece[..piece.len().min(room)]);

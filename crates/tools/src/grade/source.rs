@@ -76,10 +76,10 @@ impl Source {
         }
     }
 
-    /// Returns a sentence on the first of its files whose encoding was guessed.
-    pub(super) fn encoding_note(&self) -> Option<String> {
+    /// Returns the note on the first of its files that has one.
+    pub(super) fn first_note(&self) -> Option<String> {
         match &self.content {
-            Content::Files(files) => files.iter().find_map(Self::encoding_note),
+            Content::Files(files) => files.iter().find_map(Self::first_note),
             _ => Some(format!("{}: {}", self.name, self.note.as_ref()?)),
         }
     }

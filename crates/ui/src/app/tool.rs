@@ -10,30 +10,12 @@
 
 use crate::model::command::Command;
 use crate::model::tool::{ToolRequest, ToolView};
+use crate::platform::tools::{self, Module, POLL_INTERVAL_MS};
 use crate::widgets::close_button;
 use crate::widgets::press::press;
 use gloo_timers::callback::Timeout;
-use js_sys::Promise;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
-
-/// The time between two looks at a module that is still being built.
-const POLL_INTERVAL_MS: u32 = 1000;
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_namespace = raftbankTools)]
-    fn load() -> Promise;
-
-    /// The exports of the tools' module.
-    type Module;
-
-    #[wasm_bindgen(method)]
-    fn show(this: &Module, view: &str, listener: &JsValue);
-    #[wasm_bindgen(method)]
-    fn hide(this: &Module);
-}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -55,23 +37,23 @@ pub(crate) enum State {
         _timer: Timeout,
     },
     Failed(String),
-    Loaded(JsValue),
+    Loaded(Module),
 }
 
 pub(crate) enum Message {
     Retry,
-    Loaded(Result<JsValue, JsValue>),
+    Loaded(Result<Option<Module>, String>),
     Request(String),
 }
 
 async fn loaded() -> Message {
-    Message::Loaded(JsFuture::from(load()).await)
+    Message::Loaded(tools::load().await)
 }
 
 impl ToolHost {
     fn module(&self) -> Option<&Module> {
         let State::Loaded(module) = &self.state else { return None };
-        Some(module.unchecked_ref())
+        Some(module)
     }
 }
 
@@ -99,13 +81,13 @@ impl Component for ToolHost {
                 context.link().send_future(loaded());
                 State::Fetching
             }
-            Message::Loaded(Ok(module)) if module.is_null() => {
+            Message::Loaded(Ok(None)) => {
                 let link = context.link().clone();
                 let look_again = move || link.send_future(loaded());
                 State::Building { _timer: Timeout::new(POLL_INTERVAL_MS, look_again) }
             }
-            Message::Loaded(Ok(module)) => State::Loaded(module),
-            Message::Loaded(Err(reason)) => State::Failed(reason.as_string().unwrap_or_default()),
+            Message::Loaded(Ok(Some(module))) => State::Loaded(module),
+            Message::Loaded(Err(reason)) => State::Failed(reason),
         };
         true
     }

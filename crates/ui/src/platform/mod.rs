@@ -9,6 +9,8 @@ pub(super) mod compression;
 pub mod crash_journal;
 pub(crate) mod deletion;
 pub mod screen_size;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod tools;
 pub mod work;
 #[cfg(target_arch = "wasm32")]
 pub mod worker;

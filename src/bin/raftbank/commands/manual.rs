@@ -21,7 +21,7 @@ with which your shell completes commands, lessons and rules.
 ## What all commands share
 
 **Input.** In place of a file, `-` reads standard input. `audit`, `check` and `grade` also take folders.
-Files may be UTF-8 or UTF-16, with any line endings.
+Files may be UTF-8, UTF-16 or in a code page such as Windows-1252, with any line endings.
 
 **Quoting.** Put a link, or a value with spaces, in double quotes: `cmd.exe` does not understand single
 ones. On Windows, `audit`, `check` and `grade` expand `*` and `?` in file names themselves.

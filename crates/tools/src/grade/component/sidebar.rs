@@ -93,8 +93,8 @@ fn student_actions(state: &State, context: &Context<GradePage>) -> Html {
 fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
     let (class, results) = (&page.class, &page.results);
     let not_stored = (!page.is_stored).then(|| NOT_STORED.to_owned());
-    let encodings = class.sources.iter().filter_map(Source::encoding_note);
-    let notices = page.notice.clone().into_iter().chain(not_stored).chain(encodings);
+    let notes = class.sources.iter().filter_map(Source::first_note);
+    let notices = page.notice.clone().into_iter().chain(not_stored).chain(notes);
     html! {
         <>
             <div class="grade-actions">
