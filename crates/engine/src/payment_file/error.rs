@@ -1,12 +1,12 @@
 //! The reasons why a list of payments cannot be read.
 
 use super::MAX_PAYMENTS;
-use super::cells::Row;
+use super::cells::{LINE_BYTES_MAX, Line};
 use super::header::Column;
 use raftbank_bank::bank::AmountError;
 use raftbank_bank::bank::history::HistoryError;
-use raftbank_bank::base::{AccountId, MAX_CLIENTS, quote};
-use raftbank_text::{list_with, thousands};
+use raftbank_bank::base::{MAX_CLIENTS, quote};
+use raftbank_text::thousands;
 
 /// The reason why a file of payments cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -22,66 +22,85 @@ pub enum PaymentFileError {
     Line(LineError),
 }
 
-/// The first line that cannot be read.
+/// A line that cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}, '{text}': {problem}{}", if *.may_be_title { TITLE_ADVICE } else { "" })]
+#[error("line {line}, '{text}': {problem}")]
 pub struct LineError {
     line: usize,
     text: String,
     problem: Problem,
-    may_be_title: bool,
 }
-
-const TITLE_ADVICE: &str = ". If this line is a title, put # before it";
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum Problem {
+    #[error("it is longer than {} bytes", thousands(LINE_BYTES_MAX as u64))]
+    LongLine,
+    #[error("a quote opens here, and takes in the payments below: close it or remove it")]
+    OpenQuote,
     #[error(
         "this is no payment. Settings and faults go into a scenario, which begins with a line such \
          as 'cluster servers=3 balance=10', in lower case"
     )]
     Statement,
     #[error(
-        "this header does not say which column is which: write 'from', 'to' and 'amount' in it"
+        "this is no payment, and as a header it does not say which column is which. Name one column \
+         'from', one 'to' and one 'amount'. If this line is a title, add such a header below it"
     )]
     UnclearHeader,
-    #[error("something is missing: write 'from to amount', like 'Alice Bob 10'")]
+    #[error("this payment stands above the header: move the header up")]
+    AboveHeader,
+    #[error("this is a second header, unlike the first: keep one, above all payments")]
+    SecondHeader,
+    #[error(
+        "this may be a payment or a remark. Write a payment with commas, like 'Alice,Bob,10', below \
+         the header 'from,to,amount'. Put '# ' before a remark"
+    )]
+    Doubtful,
+    #[error(
+        "this may be a payment or a comment. Put the first cell of a payment in quotes, and a space \
+         after the # of a comment"
+    )]
+    CommentOrRow,
+    #[error(
+        "this may be a total, since it has the sum of the payments above. Begin a total with 'Total'. \
+         Give a payment both names, and move it up"
+    )]
+    MayBeTotal,
+    #[error(
+        "this looks like a total, but it has an account's name or lacks the sum of the payments \
+         above, {0}: correct it or remove it"
+    )]
+    WrongTotal(u64),
+    #[error(
+        "something is missing: a payment has a payer, a receiver and an amount, like 'Alice,Bob,10'. \
+         Put '# ' before a remark"
+    )]
     TooFewCells,
     #[error(
-        "it has {0} columns, and a payment has three: write only 'from to amount', like \
-         'Alice Bob 10', without a row number or a note"
+        "it has {cells} cells, and the table has {width}. Put a cell with a separator in quotes. \
+         Further columns need a header that names one 'from', one 'to' and one 'amount'"
     )]
-    TooManyCells(usize),
+    TooManyCells { cells: usize, width: usize },
     #[error(
-        "it has 4 columns. If the last two are one amount, enter a whole number using digits only, \
-         such as 1000"
+        "a comma may have cut its amount in two: enter a whole number using digits only, such as 1000"
     )]
     SplitAmount,
+    #[error("it says '{0}', so it may not be meant to be paid: remove the line, or that word")]
+    Unpaid(String),
     #[error("the cell of the {0} is empty")]
     EmptyCell(Column),
     #[error("'{0}' is a spreadsheet's error value: correct the formula, and save the file again")]
     ErrorValue(String),
-    #[error(
-        "it is unlike the other lines, and may not be a payment. Write all payments alike, with \
-         commas, or put # before it"
-    )]
-    Doubtful,
-    #[error(
-        "this looks like a header: keep one, above all payments, with 'from', 'to' and 'amount'"
-    )]
-    MisplacedHeader,
-    #[error("this looks like a total, and is no payment: remove it")]
-    Total,
     #[error("'{0}' stands among names, so it may be a missing value: write the account's name")]
-    DigitAmongNames(String),
+    NumberAmongNames(String),
     #[error("'{0}' is not an account's name or number")]
     NoName(String),
+    #[error("'{0}' has lost a letter when the file was saved: save it as CSV UTF-8")]
+    LostLetters(String),
     #[error(
-        "'{0}' is not an account, and may be a typing error, because the file uses the bank's own: \
-         {names}, or their first letters",
-        names = list_with(AccountId::first(MAX_CLIENTS), "and")
+        "'{name}' may be a slip for '{meant}'. Correct it, or keep it by adding the line '# {name}'"
     )]
-    Stranger(String),
+    Slip { name: String, meant: String },
     #[error("no account is left for '{0}': a bank has at most {MAX_CLIENTS} accounts")]
     TooManyAccounts(String),
     #[error("payer and receiver are the same: name two different accounts")]
@@ -95,18 +114,13 @@ pub(super) enum Problem {
          digits only, such as 1000"
     )]
     AmbiguousAmount(String),
+    #[error("the file has two currencies, {0} and {1}, and the bank has one: convert the amounts")]
+    TwoCurrencies(String, String),
 }
 
 impl Problem {
-    /// Attaches the row. `is_first` says whether it stands above every payment.
-    pub(super) fn at(self, row: &Row, is_first: bool) -> PaymentFileError {
-        let is_of_prose = matches!(
-            self,
-            Self::TooFewCells | Self::TooManyCells(_) | Self::Amount(AmountError::NotANumber)
-        );
-        let (line, text) = (row.line, quote(row.text.trim()));
-        let may_be_title =
-            is_first && is_of_prose && !(row.is_delimited() && row.filled().len() > 2);
-        PaymentFileError::Line(LineError { line, text, problem: self, may_be_title })
+    pub(super) fn at(self, line: &Line) -> PaymentFileError {
+        let text = quote(line.written.trim());
+        PaymentFileError::Line(LineError { line: line.number, text, problem: self })
     }
 }

@@ -1,10 +1,9 @@
-//! Reads the order of the columns from a header.
+//! Finds the columns that a header names.
 //!
-//! Each cell is classified whole: `Amount to pay` is the amount. The usual order holds unless the
-//! header contradicts it. Another order is taken only if it is the one possibility left.
+//! A column is named by a whole cell, from a short list. `Pays to` and `Debit account` name nothing:
+//! a longer list would only move the point at which the reader is wrong.
 
-use super::cells::Row;
-use super::{accounts, amount};
+use super::currency::Currencies;
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,224 +14,67 @@ pub(super) enum Column {
 }
 use Column::{Amount, Payer, Receiver};
 
-/// The columns from left to right.
-pub(super) type Order = [Column; 3];
+pub(super) const COLUMNS: [Column; 3] = [Payer, Receiver, Amount];
 
-pub(super) const USUAL: Order = [Payer, Receiver, Amount];
-
-const ORDERS: [Order; 6] = [
-    USUAL,
-    [Payer, Amount, Receiver],
-    [Receiver, Payer, Amount],
-    [Receiver, Amount, Payer],
-    [Amount, Payer, Receiver],
-    [Amount, Receiver, Payer],
+/// The names of the [`COLUMNS`] in English, German, French, Spanish and Chinese.
+const NAMES: [&str; 3] = [
+    "from, sender, payer, payor, source, src, origin, paid by, sent by, \
+     von, absender, zahler, auftraggeber, zahlungspflichtiger, quellkonto, \
+     de, payeur, expéditeur, émetteur, origen, remitente, emisor, pagador, ordenante, 付款人, 付款方",
+    "to, receiver, recipient, payee, beneficiary, destination, dest, dst, target, paid to, sent to, \
+     received by, an, nach, empfänger, zahlungsempfänger, zielkonto, \
+     à, vers, destinataire, bénéficiaire, a, para, destino, destinatario, receptor, beneficiario, 收款人, 收款方",
+    "amount, amt, value, sum, coins, amount paid, amount to pay, payment amount, \
+     betrag, montant, importe, monto, cantidad, valor, 金额",
 ];
 
-/// The words that name a column wherever they stand in its cell.
-const NOUNS: [(Column, &str); 3] = [
-    (
-        Payer,
-        "sender payer payor source src origin originator debit debited debtor sending paying \
-         pays sends gives giver buyer absender zahler auftraggeber expéditeur émetteur payeur origen remitente pagador",
-    ),
-    (
-        Receiver,
-        "receiver reciever recipient payee destination dest dst target beneficiary credited creditor \
-         receiving receives gets taker seller merchant recv rcv \
-         empfänger destinataire bénéficiaire destino destinatario beneficiario",
-    ),
-    (Amount, "amount amt value dollars euros betrag montant importe monto cantidad valor"),
-];
+/// The words that may follow a name, as in `From account` and `payer_id`.
+const SUFFIXES: [&str; 6] = ["account", "name", "id", "number", "no", "konto"];
 
-/// The words that name a column only in a cell without a noun. Titles have them too.
-const HINTS: [(Column, &str); 3] = [
-    (Payer, "from by von"),
-    (Receiver, "to credit an nach para à"),
-    (Amount, "sum total price quantity qty coins usd eur"),
-];
-
-/// The words beside which a hint keeps its meaning, as in `To account` and `Paid by`.
-const FILLERS: &str = "account acc acct id no nr number name client customer user person bank node \
-    wallet address addr whom the paid sent received transfer transferred payment money in konto";
-
-/// The words of a column that no payment has.
-const OTHER_COLUMNS: &str = "date time timestamp description memo note comment balance reference";
-
-/// The words that make a line of words a sentence.
-const LINKS: &str = "and or of for on between with";
-
-/// A row that names a column.
-pub(super) struct Header {
-    /// `None` if the header leaves the order open, or contradicts itself.
-    pub order: Option<Order>,
-    /// Whether it names each of the three columns.
-    pub names_all: bool,
-    /// The positions of the three columns among the row's cells, if it has them.
-    pub positions: Option<[usize; 3]>,
-}
-
-/// What a cell says about its column.
-#[derive(Default)]
-struct Meaning {
-    /// The columns that it may be. `None` if the cell says nothing.
-    columns: Option<Vec<Column>>,
-    /// Whether it only has a hint, in a phrase such as `Account to charge`.
-    is_doubtful: bool,
-}
-
-impl Header {
-    pub(super) fn of(row: &Row) -> Option<Self> {
-        // `from:A to:B amount:5` has the names, but is meant as a payment.
-        let has_data = row.filled().iter().any(|cell| {
-            let value = cell.rsplit([':', '=']).next().unwrap_or(cell);
-            amount::is_numeric(value) || accounts::named(cell).is_some()
-        });
-        if has_data {
-            return None;
-        }
-        if row.is_delimited() && row.filled().len() >= 2 {
-            return Self::of_cells(row);
-        }
-        // A title fills one cell of a spreadsheet's row.
-        if row.is_delimited() && row.cells.len() >= 3 && !row.content.starts_with('"') {
-            return None;
-        }
-        Self::of_words(row)
-    }
-
-    fn of_cells(row: &Row) -> Option<Self> {
-        let meanings: Vec<_> = row.filled().into_iter().map(Meaning::of).collect();
-        if let Ok(three) = <&[Meaning; 3]>::try_from(&meanings[..]) {
-            let positions = row.positions().try_into().ok();
-            let names_any =
-                three.iter().any(|meaning| !meaning.allows_only(&[]) && meaning.columns.is_some());
-            return names_any.then(|| Self { positions, ..Self::of_three(three) });
-        }
-        let named = row.positions().into_iter().zip(&meanings);
-        let (positions, columns): (Vec<_>, Vec<_>) =
-            named.filter_map(|(position, meaning)| Some((position, meaning.column()?))).unzip();
-        Some(Self { positions: positions.try_into().ok(), ..Self::of_named(&columns)? })
-    }
-
-    /// Reads a line without separators, which is a header only if it cannot be a sentence.
-    fn of_words(row: &Row) -> Option<Self> {
-        // Wide gaps separate the columns of a table that was aligned by hand.
-        let aligned: Vec<_> =
-            row.content.split("  ").filter(|cell| !cell.trim().is_empty()).collect();
-        let cells = [row.filled(), aligned].into_iter().find(|cells| cells.len() == 3);
-        let cells = cells.unwrap_or_else(|| row.words());
-        let meanings: Vec<_> = cells.iter().map(|cell| Meaning::of(cell)).collect();
-        let mut columns: Vec<_> = meanings.iter().filter_map(Meaning::column).collect();
-        columns.dedup();
-        if columns.len() < 2 || cells.iter().any(|cell| is_among(LINKS, &cell.to_lowercase())) {
-            return None;
-        }
-        if let Ok(three) = <&[Meaning; 3]>::try_from(&meanings[..]) {
-            return Some(Self::of_three(three));
-        }
-        let words = words(&row.content);
-        let is_known = |word: &String| {
-            named_by(&NOUNS, word).or(named_by(&HINTS, word)).is_some() || is_among(FILLERS, word)
-        };
-        let begins_with_nouns = words.iter().filter(|word| !is_among(FILLERS, word)).take(2);
-        let nouns = begins_with_nouns.filter(|word| named_by(&NOUNS, word).is_some()).count();
-        if words.iter().all(is_known) || nouns == 2 { Self::of_named(&columns) } else { None }
-    }
-
-    fn of_three(meanings: &[Meaning; 3]) -> Self {
-        let fits = |order: &Order, with_doubts: bool| {
-            let mut cells = meanings.iter().zip(order);
-            cells.all(|(meaning, column)| {
-                meaning.allows(*column) || (meaning.is_doubtful && !with_doubts)
-            })
-        };
-        let possible: Vec<_> = ORDERS.into_iter().filter(|order| fits(order, false)).collect();
-        let order = match possible[..] {
-            [only] => Some(only),
-            _ => fits(&USUAL, true).then_some(USUAL),
-        };
-        let is_named = |column| meanings.iter().any(|meaning| meaning.allows_only(&[column]));
-        Self { order, names_all: USUAL.into_iter().all(is_named), positions: None }
-    }
-
-    /// Reads a header that does not have three cells from the columns that it names.
-    fn of_named(columns: &[Column]) -> Option<Self> {
-        let named = ORDERS.into_iter().find(|order| order == columns);
-        let order = named.or_else(|| (columns == [Payer, Receiver]).then_some(USUAL));
-        (columns.len() >= 2).then_some(Self { order, names_all: named.is_some(), positions: None })
-    }
-}
-
-impl Meaning {
-    fn of(cell: &str) -> Self {
-        let words = words(cell);
-        let named = |table: &[(Column, &str)]| -> Vec<Column> {
-            let is_named =
-                |column: &Column| words.iter().any(|word| named_by(table, word) == Some(*column));
-            USUAL.into_iter().filter(is_named).collect()
-        };
-        let (nouns, mut hints) = (named(&NOUNS), named(&HINTS));
-        if !nouns.is_empty() {
-            return Self { columns: Some(nouns), is_doubtful: false };
-        }
-        if words.iter().any(|word| is_among(OTHER_COLUMNS, word)) {
-            return Self { columns: Some(Vec::new()), is_doubtful: false };
-        }
-        // `Paid by` is the payer, but `Received by` is not.
-        if words.windows(2).any(|pair| pair == ["received", "by"]) {
-            hints = vec![Receiver];
-        }
-        if hints.is_empty() && cell.split([' ', '(', ')']).any(amount::is_currency) {
-            hints = vec![Amount];
-        }
-        let is_clear = |word: &String| is_among(FILLERS, word) || named_by(&HINTS, word).is_some();
-        let is_doubtful = !words.iter().all(is_clear);
-        if hints.is_empty() { Self::default() } else { Self { columns: Some(hints), is_doubtful } }
-    }
-
-    fn allows(&self, column: Column) -> bool {
-        self.columns.as_ref().is_none_or(|columns| columns.contains(&column))
-    }
-
-    fn allows_only(&self, columns: &[Column]) -> bool {
-        self.columns.as_deref() == Some(columns)
-    }
-
-    /// Returns the column, if the cell leaves no doubt about it.
-    fn column(&self) -> Option<Column> {
-        USUAL.into_iter().find(|column| self.allows_only(&[*column]) && !self.is_doubtful)
-    }
-}
-
-/// Splits a text into words in lower case, also within `from_id`, `ToAccount` and `toaccount`.
-pub(super) fn words(text: &str) -> Vec<String> {
-    let mut spaced = String::new();
-    for letter in text.chars() {
-        if letter.is_uppercase() && spaced.ends_with(char::is_lowercase) {
-            spaced.push(' ');
-        }
-        spaced.push(letter);
-    }
-    let spaced = spaced.to_lowercase();
-    let words =
-        spaced.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
-    let parts = |word: &str| {
-        let mut splits = ["account", "konto", "id"].into_iter().filter_map(|filler| {
-            let name = word.strip_suffix(filler)?;
-            named_by(&NOUNS, name).or(named_by(&HINTS, name)).map(|_| name)
-        });
-        splits.next().unwrap_or(word).to_owned()
+/// Returns the positions of the payer, the receiver and the amount, if one cell names each.
+pub(super) fn positions(cells: &[impl AsRef<str>]) -> Option<[usize; 3]> {
+    let named: Vec<_> = cells.iter().map(|cell| Column::named(cell.as_ref())).collect();
+    let only = |column| {
+        let mut positions = (0..named.len()).filter(|position| named[*position] == Some(column));
+        positions.next().filter(|_| positions.next().is_none())
     };
-    words.map(parts).collect()
+    Some([only(Payer)?, only(Receiver)?, only(Amount)?])
 }
 
-fn named_by(table: &[(Column, &str)], word: &str) -> Option<Column> {
-    table.iter().find(|(_, words)| is_among(words, word)).map(|(column, _)| *column)
+/// Returns the currency in a heading such as `Amount (USD)`.
+pub(super) fn currency(cell: &str) -> Option<&str> {
+    let mut words = cell.rsplit([' ', '_', '(', ')', '[', ']']).filter(|word| !word.is_empty());
+    words.next().filter(|word| Currencies::of(word).is_some())
 }
 
-pub(super) fn is_among(words: &str, word: &str) -> bool {
-    words.split(' ').any(|known| known == word)
+impl Column {
+    /// Returns the column that a cell names, whatever its case and punctuation are.
+    pub(super) fn named(cell: &str) -> Option<Self> {
+        let named = |name: &str| {
+            let is_named = |column: &Self| {
+                NAMES[*column as usize].split(", ").any(|known| letters(known).eq(name.chars()))
+            };
+            COLUMNS.into_iter().find(is_named)
+        };
+        let cell = cell.split(" # ").next().filter(|cell| cell.len() < 40)?;
+        let unit = currency(cell).and_then(|currency| cell.rsplit_once(currency));
+        if let Some((name, _)) = unit.filter(|(name, _)| !name.is_empty()) {
+            let name: String = letters(name.trim_end_matches(" in ")).collect();
+            return named(&name).filter(|named| *named == Amount);
+        }
+        let whole: String = letters(cell).collect();
+        let mut name = whole.as_str();
+        while let Some(rest) = SUFFIXES.iter().find_map(|suffix| name.strip_suffix(suffix)) {
+            name = rest;
+        }
+        // Without this, `Aid` would be the Spanish `a`.
+        let name = Some(name).filter(|name| name.len() > 1);
+        named(&whole).or_else(|| named(name?).filter(|named| *named != Amount))
+    }
+}
+
+fn letters(text: &str) -> impl Iterator<Item = char> {
+    text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase)
 }
 
 impl fmt::Display for Column {

@@ -1,35 +1,34 @@
 //! Reads payments as people and spreadsheets write them, and translates them into a scenario.
 //!
-//! **The payments that are read are those that the author meant, or there is an error.** Whatever
-//! was not plain, such as a skipped title, is said in the [`Reading`]'s notes.
+//! **The payments that are read are those that the author meant, or there is an error.** A table has
+//! two forms. With a header, one whole cell names each of payer, receiver and amount; lines above it
+//! are its title, and other columns are skipped. Without one, rows are payer, receiver and amount.
 //!
 //! | module | decides |
 //! |---|---|
-//! | `cells` | the separator, and the cells of each line |
-//! | `titles` | which lines stand above the payments |
-//! | `header` | the order of the columns |
-//! | `accounts`, `amount` | what a cell means |
+//! | `cells` | the lines, and the cells of each |
+//! | `header`, `layout` | the header, the separator, and the three cells of a row |
+//! | `other_lines` | which lines are titles, comments and totals |
+//! | `accounts`, `slips`, `amount`, `currency` | what a cell means |
 //! | `table` | the payments, from all of these |
 //!
 //! This reader may change. A bank therefore stores its opening payments as plain lines, which
 //! [`history`] reads.
-//!
-//! # Caveats
-//!
-//! - A header in a language that `header` does not know is skipped, and the usual order holds.
-//! - Among a file's own names, a mistyped one is another account.
 
 mod accounts;
 mod amount;
 mod cells;
+mod currency;
 mod error;
 mod header;
+mod layout;
+mod other_lines;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod property_tests;
+mod slips;
 mod table;
 #[cfg(test)]
 mod tests;
-mod titles;
 
 pub use error::{LineError, PaymentFileError};
 
@@ -69,7 +68,7 @@ pub fn is_payment_file(text: &str) -> bool {
 
 /// Reads a file of payments.
 pub fn read(text: &str) -> Result<Reading, PaymentFileError> {
-    let reading = table::read(&input::normalize(text), MAX_PAYMENTS + 1)?;
+    let reading = table::read(&input::normalize(text))?;
     match reading.payments.get(MAX_PAYMENTS) {
         Some(extra) => Err(PaymentFileError::TooMany { line: extra.line }),
         None if reading.payments.is_empty() => Err(PaymentFileError::Empty),
@@ -86,7 +85,7 @@ pub fn read_opening(text: &str) -> Result<Reading, PaymentFileError> {
     if text.lines().nth(history::MAX_LINES).is_some() {
         return Err(HistoryError::TooManyLines.into());
     }
-    table::read(&text, history::MAX_LINES)
+    table::read(&text)
 }
 
 /// Reads a file of payments, and returns [its scenario](Reading::scenario).

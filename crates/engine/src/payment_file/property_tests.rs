@@ -24,11 +24,43 @@ const TITLES: [&str; 7] = [
     "Überweisungen",
 ];
 
-/// The names of the payer's, the receiver's and the amount's column.
-const HEADINGS: [&[&str]; 3] = [
+/// The names of the payer's, the receiver's and the amount's column that the reader must know.
+const KNOWN_HEADINGS: [&[&str]; 3] = [
     &["from", "Sender", "Source account", "Paid by", "FromAccount", "payer_id", "From account #"],
     &["to", "Payee", "Target account", "Sent to", "receiverId", "Received by", "To account #"],
-    &["amount", "Amount to pay", "Value (USD)", "amt", "Sum", "Amount from the sender's bank"],
+    &["amount", "Amount to pay", "Value", "amt", "Sum", "Betrag"],
+];
+
+/// Names that people give to the same columns, and that the reader need not know. Some have a word
+/// of another column.
+const OTHER_HEADINGS: [&[&str]; 3] = [
+    &[
+        "Name",
+        "Customer",
+        "Withdrawal account",
+        "Account to charge",
+        "Who owes",
+        "Betaler",
+        "Da",
+        "Плательщик",
+        "送金元",
+        "Debit",
+        "Sender of payee",
+    ],
+    &[
+        "Pays to",
+        "Vendor",
+        "Deposit account",
+        "Gets money from",
+        "Seller",
+        "Ontvanger",
+        "Komu",
+        "Получатель",
+        "送金先",
+        "Credit",
+        "Owed by payer",
+    ],
+    &["How much", "Price", "Bedrag", "Importo", "Kwota", "Сумма", "Due to", "Taken from"],
 ];
 
 #[derive(Clone, Debug)]
@@ -84,8 +116,12 @@ struct Table {
     payments: Vec<(usize, usize, u64)>,
 }
 
-fn table() -> impl Strategy<Value = Table> {
-    let header = (HEADINGS.map(select), Just(vec![0, 1, 2]).prop_shuffle());
+fn table(has_other_headings: bool) -> impl Strategy<Value = Table> {
+    let heading = |column: usize| {
+        let others = if has_other_headings { OTHER_HEADINGS[column] } else { &[] };
+        select([KNOWN_HEADINGS[column], others].concat())
+    };
+    let header = ([0, 1, 2].map(heading), Just(vec![0, 1, 2]).prop_shuffle());
     let payment = (0..8_usize, 1..8_usize, prop_oneof![1..9_u64, 1..5000_u64])
         .prop_map(|(payer, offset, amount)| (payer, (payer + offset) % 8, amount));
     let title = proptest::option::of(select(&TITLES[..]));
@@ -143,7 +179,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(test_effort::effort(600, 12_000)))]
 
     #[test]
-    fn the_payments_that_are_read_are_those_that_were_meant(table in table(), dialect in dialect()) {
+    fn the_payments_that_are_read_are_those_that_were_meant(table in table(false), dialect in dialect()) {
         let text = table.write(&dialect, |_| {});
         prop_assert!(is_payment_file(&text), "{text}");
         match read(&text) {
@@ -151,17 +187,26 @@ proptest! {
                 let payments: Vec<_> = reading.payments.iter().map(Payment::to_string).collect();
                 prop_assert_eq!(payments, table.meant(&reading), "{}", text);
             }
-            // Only spaces leave a doubt about what is a title, and what a payment.
+            // Only a table without a header leaves a doubt about what is a title.
             Err(error) => prop_assert!(
-                dialect.separator == " " && PEOPLE[3..].contains(&table.people) && error.to_string().contains("ut # before"),
+                (table.header.is_none() && error.to_string().starts_with("line 1,")) || error.to_string().contains("may be a total"),
                 "{text}\n{error}"
             ),
         }
     }
 
     #[test]
+    fn headings_in_other_words_never_change_a_payment(table in table(true), dialect in dialect()) {
+        let text = table.write(&dialect, |_| {});
+        if let Ok(reading) = read(&text) {
+            let payments: Vec<_> = reading.payments.iter().map(Payment::to_string).collect();
+            prop_assert_eq!(payments, table.meant(&reading), "{}", text);
+        }
+    }
+
+    #[test]
     fn a_spoiled_cell_is_an_error(
-        mut table in table(),
+        mut table in table(false),
         dialect in dialect(),
         column in 0..3_usize,
         spoiled in select(vec!["", "#REF!", "#N/A", "-5", "2,50", "2.5", "1,050"]),
@@ -174,15 +219,15 @@ proptest! {
 
     #[test]
     fn what_the_reader_of_stored_text_accepts_in_lines_of_words_keeps_its_meaning(
-        rows in vec((0..8_usize, 1..8_usize, 1..=u64::MAX, 0..3_usize, "[\"']?([ \t]{1,3}|[,;|] ?)[\"']?"), 1..8),
+        rows in vec((0..8_usize, 1..8_usize, 1..=u64::MAX, 0..3_usize, "[ \t]{1,3}|[,;|] ?"), 1..8),
         header in "(|from,to,amount\n|\"Sender\";\"Receiver\";\"Coins\"\n|to from amount\n|# a list\n\n)",
-        before in "[ (\\[{\"']{0,2}",
-        after in "[ )\\]}\"',;]{0,2}(| # paid)(\n|\r\n|\n\n)",
+        (before, after) in select(vec![("", ""), ("(", ")"), ("[", "],"), (" {", "}"), ("\"", "\"")]),
+        ending in "(| # paid)(\n|\r\n|\n\n)",
     ) {
         let mut text = header;
         for (payer, offset, amount, spelling, between) in rows {
             let (from, to) = (PEOPLE[spelling][payer], PEOPLE[spelling][(payer + offset) % 8]);
-            text += &format!("{before}{from}{between}{to}{between}{amount}{after}");
+            text += &format!("{before}{from}{between}{to}{between}{amount}{after}{ending}");
         }
         let payments = read(&text).map(|reading| reading.payments).map_err(|error| error.to_string());
         prop_assert_eq!(payments, Ok(history::parse(&text).unwrap()), "{}", text);

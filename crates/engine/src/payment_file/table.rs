@@ -1,195 +1,235 @@
 //! Reads the payments of a table, and notes how it was read.
 
-use super::accounts::{Accounts, is_name, is_number};
-use super::cells::{self, Row, Separator};
+use super::accounts::{Accounts, is_number, key};
+use super::cells::{self, Line, Row, Separator};
+use super::currency::Currencies;
 use super::error::{PaymentFileError, Problem};
-use super::header::{Header, Order, USUAL};
-use super::titles::{self, LEADING_ROWS_MAX, Leading, Names};
-use super::{Reading, amount};
+use super::header::{self, COLUMNS, Column};
+use super::layout::{Cells, LEADING_LINES, Layout, header_positions};
+use super::other_lines::{self as other, UNPAID};
+use super::{MAX_PAYMENTS, Reading, amount};
 use raftbank_bank::bank::history::Payment;
 use raftbank_bank::base::quote;
-use raftbank_text::list;
+use raftbank_text::{list, plural};
 
-/// Where the three columns are.
-struct Layout {
-    order: Order,
-    /// Their positions among a row's cells. A table may have empty columns between them.
-    positions: [usize; 3],
-    /// The number of cells of the header that gave the positions.
-    header_width: Option<usize>,
+/// The most lines that are not blank. It leaves room for comments beside each payment.
+const LINES_MAX: usize = 3 * MAX_PAYMENTS;
+
+/// The rows below a table's title, as far as they have been read.
+struct Body<'a> {
+    layout: &'a Layout<'a>,
+    /// The names in the rows that have the shape of a payment.
+    names: &'a Accounts,
+    payments: Vec<(&'a Row<'a>, Cells<'a>, u64)>,
+    sum: u64,
+    /// The line of the last total.
+    total: Option<usize>,
+    /// The currencies so far, as they were written.
+    currencies: Vec<&'a str>,
 }
 
-/// Reads at least the first `count` payments of a text whose line endings are normalized.
-pub(super) fn read(text: &str, count: usize) -> Result<Reading, PaymentFileError> {
-    let rows = cells::rows(text, LEADING_ROWS_MAX + count);
-    let names = Names::of(&rows);
-    let leading = names.leading(&rows);
-    let (above, rows) = rows.split_at(leading.count);
-    if let Some(statement) = above.iter().find(|row| titles::is_statement(row)) {
-        return Err(Problem::Statement.at(statement, false));
+/// Reads the payments of a text whose line endings are normalized.
+pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
+    let lines: Vec<_> = cells::lines(text).take(LINES_MAX + 1).collect::<Result<_, _>>()?;
+    if let Some(extra) = lines.get(LINES_MAX) {
+        return Err(PaymentFileError::TooMany { line: extra.number });
     }
-    let layout = Layout::of(above.last().zip(leading.header.as_ref()), rows)?;
+    let layout = &Layout::of(&lines);
+    let rows = cells::rows(&lines, layout.separator);
+    let is_plain = |row: &&Row| !row.line().has_hash() && !other::says_total(row, layout);
+    let names = &Accounts::of(rows.iter().filter(is_plain).filter_map(|row| layout.payment(row)));
 
-    // Every row's names are needed to decide what any of them means.
-    let columns = |row| match layout.columns(row) {
-        _ if titles::is_statement(row) => Err(Problem::Statement),
-        _ if names.numbers_columns(row)
-            || Header::of(row).is_some_and(|header| header.names_all) =>
-        {
-            Err(Problem::MisplacedHeader)
-        }
-        Err(Problem::EmptyCell(_) | Problem::TooFewCells) if titles::is_total(row) => {
-            Err(Problem::Total)
-        }
-        columns => columns,
+    // Of the titles, the one next to the payments comes first, since it is the likeliest header.
+    let mut body =
+        Body { layout, names, payments: vec![], sum: 0, total: None, currencies: vec![] };
+    let (titles, rows) = body.split(&rows);
+    for title in titles.iter().rev() {
+        other::check_title(title, layout, names).map_err(|problem| problem.at(title.line()))?;
+    }
+    for (position, row) in rows.iter().enumerate() {
+        body.add(row, &rows[position + 1..]).map_err(|problem| problem.at(row.line()))?;
+    }
+
+    // Every row's names are needed to decide what any of them means. A comment can vouch for one.
+    let accounts = Accounts::of(body.payments.iter().map(|(_, cells, _)| *cells));
+    let comments = lines.iter().filter_map(|line| line.text().strip_prefix('#'));
+    let slip = accounts.slip(&Vec::from_iter(comments.map(|name| key(name.trim()))));
+    let account = |name: &str| match &slip {
+        Some((slipped, problem)) if key(name) == *slipped => Err(problem.clone()),
+        _ => accounts.find(name),
     };
-    let cells: Vec<_> = rows.iter().map(columns).collect();
-    let accounts = Accounts::of(cells.iter().flatten().flat_map(|[from, to, _]| [*from, *to]));
-
     let mut payments = Vec::new();
-    for (row, cells) in rows.iter().zip(cells) {
-        let payment = match cells.and_then(|cells| payment(row.line, cells, &accounts)) {
-            Ok(_) | Err(Problem::DigitAmongNames(_))
-                if matches!(accounts, Accounts::Own(_)) && names.is_doubtful(row) =>
-            {
-                Err(Problem::Doubtful)
+    for &(row, [from, to, _], amount) in &body.payments {
+        match (account(from), account(to)) {
+            (Err(problem), _) | (_, Err(problem)) => return Err(problem.at(row.line())),
+            (Ok(from), Ok(to)) if from == to => return Err(Problem::ToOneself.at(row.line())),
+            (Ok(from), Ok(to)) => {
+                payments.push(Payment { line: row.line().number, from, to, amount })
             }
-            payment => payment,
-        };
-        let is_first = payments.is_empty() && leading.header.is_none();
-        payments.push(payment.map_err(|problem| problem.at(row, is_first))?);
+        }
     }
-    let notes = accounts.note().into_iter().chain(notes(above, &leading, layout.order)).collect();
-    Ok(Reading { payments, notes })
+    Ok(Reading { payments, notes: accounts.note().into_iter().chain(body.notes(titles)).collect() })
 }
 
 /// Whether a text begins like a table of payments. It may still have wrong lines.
 pub(super) fn resembles_payments(text: &str) -> bool {
-    let rows = cells::rows(text, LEADING_ROWS_MAX);
-    let names = Names::of(&rows);
-    let is_payment = |row: &Row| {
-        titles::parties(row).is_some_and(|parties| parties.into_iter().all(is_name))
-            || names.is_plainly_payment(row)
+    let lines: Vec<_> = cells::lines(text).take(LEADING_LINES).flatten().collect();
+    let layout = Layout::of(&lines);
+    let mut rows = cells::rows(&lines, layout.separator);
+    rows.retain(|row| !row.line().has_hash());
+    // A table with other columns, or with sentences such as `Ann pays Ben 3`, gets an error that says so.
+    let is_tabular = |row: &&Row| match &row.line().words()[..] {
+        _ if row.is_delimited() => row.cells.len() >= 3,
+        words => words.len() <= 5 && words.iter().any(|word| amount::is_numeric(word)),
     };
-    // A missing column, or a further one such as a serial number, gets an error that says so.
-    let has_other_columns = |row: &&Row| {
-        let cells = row.filled();
-        let has_columns = cells.len() == 4 || (row.cells.len() >= 3 && row.is_delimited());
-        has_columns && cells.iter().any(|cell| amount::is_numeric(cell))
-    };
-    rows.iter().any(is_payment)
-        || 2 * rows.iter().filter(has_other_columns).count() >= rows.len().max(1)
-        || names.leading(&rows).header.is_some_and(|header| header.names_all)
+    layout.header.is_some()
+        || rows.iter().any(|row| layout.payment(row).is_some())
+        || 2 * rows.iter().filter(is_tabular).count() >= rows.len().max(1)
 }
 
-fn payment(
-    line: usize,
-    [from, to, amount]: [&str; 3],
-    accounts: &Accounts,
-) -> Result<Payment, Problem> {
-    let from = accounts.find(from)?;
-    let to = accounts.find(to)?;
-    if from == to {
-        return Err(Problem::ToOneself);
-    }
-    Ok(Payment { line, from, to, amount: amount::read(amount)? })
-}
-
-/// Returns the sentences about the skipped lines and the columns, unless all is plain.
-fn notes(above: &[Row], leading: &Leading, order: Order) -> Vec<String> {
-    let titles = &above[..above.len() - usize::from(leading.header.is_some())];
-    let mut notes = Vec::new();
-    let columns = list(order);
-    match above.last().zip(leading.header.as_ref()) {
-        Some((_, header)) if header.names_all && order == USUAL => {}
-        Some((_, header)) if header.names_all => notes.push(format!("The columns are {columns}.")),
-        Some((row, _)) => notes.push(format!(
-            "Line {} does not name every column, so they are taken to be {columns}.",
-            row.line
-        )),
-        None if above.is_empty() => {}
-        None => notes.push(format!("The columns are taken to be {columns}.")),
-    }
-    let text = |row: &Row| quote(row.content.trim().trim_end_matches([',', ';', '\t']));
-    match titles {
-        [first, _, _, .., last] => {
-            notes.push(format!("Lines {} to {} are skipped.", first.line, last.line))
+impl<'a> Body<'a> {
+    /// Splits the rows into the title and the rest. The header is in neither.
+    fn split(&self, rows: &'a [Row<'a>]) -> (&'a [Row<'a>], &'a [Row<'a>]) {
+        if let Some(header) = &self.layout.header {
+            let above = rows.partition_point(|row| row.line().number < header.line().number);
+            return (&rows[..above], rows.get(above + 1..).unwrap_or_default());
         }
-        _ => notes.extend(
-            titles.iter().map(|row| format!("Line {} is skipped: '{}'.", row.line, text(row))),
-        ),
-    }
-    notes
-}
-
-impl Layout {
-    fn of(header: Option<(&Row, &Header)>, rows: &[Row]) -> Result<Self, PaymentFileError> {
-        let order = match header {
-            Some((row, header)) => {
-                header.order.ok_or_else(|| Problem::UnclearHeader.at(row, false))?
-            }
-            None => USUAL,
+        // Without any payment, the error is for the first row that has a digit.
+        let first = |is_row: &dyn Fn(&Row) -> bool| {
+            let is_comment = |row| other::is_comment(row, self.layout, self.names) == Ok(true);
+            rows.iter().position(|row| !is_comment(row) && is_row(row))
         };
-        if let Some((row, Header { positions: Some(positions), .. })) = header {
-            return Ok(Self { order, positions: *positions, header_width: Some(row.cells.len()) });
-        }
-
-        // Otherwise the most compact row shows the columns. `Alice,,2,50` cannot, since it may be a
-        // payment of 2,50 to nobody.
-        let is_model = |row: &&Row| match row.filled()[..] {
-            [first, second, _] => is_number(first) || !is_number(second),
-            _ => false,
-        };
-        let models = rows.iter().filter(|row| !row.is_irregular).filter(is_model);
-        let positions = models.filter_map(|row| <[usize; 3]>::try_from(row.positions()).ok());
-        let positions = positions.min_by_key(|[.., last]| *last).unwrap_or([0, 1, 2]);
-        Ok(Self { order, positions, header_width: None })
+        let payment = first(&|row| self.layout.payment(row).or(self.typed(row)).is_some());
+        let has_digit =
+            |row: &Row| row.cells.len() > 2 && row.line().content.contains(char::is_numeric);
+        rows.split_at(payment.or_else(|| first(&has_digit)).unwrap_or(0))
     }
 
-    /// Returns a row's payer, receiver and amount.
-    fn columns<'a>(&self, row: &'a Row) -> Result<[&'a str; 3], Problem> {
-        let cells = row.filled();
-        if let Some(error) = cells.iter().find(|cell| amount::is_error_value(cell)) {
-            return Err(Problem::ErrorValue(quote(error)));
-        }
+    /// Returns a typed payment. Only names that are known tell it from a remark such as `Printed on 5`.
+    fn typed<'r>(&self, row: &'r Row) -> Option<Cells<'r>> {
+        let is_known = |name: &str| self.names.knows(name) || (is_number(name) && name.len() == 1);
+        self.layout.typed_payment(row).filter(|[from, to, _]| is_known(from) && is_known(to))
+    }
 
-        // A doubled separator is harmless, unless another value may have slipped into the gap.
-        let may_be_shifted = match cells[..] {
-            [_, second, _] => {
-                self.header_width == Some(row.cells.len())
-                    || (row.separator == Separator::Comma && is_number(second))
-            }
-            _ => cells.len() < 3,
-        };
-        let is_empty = |position: usize| row.cells.get(position).is_some_and(String::is_empty);
-        let positions = if row.is_irregular { [0, 1, 2] } else { self.positions };
-        let mut columns = positions.into_iter().zip(self.order);
-        if may_be_shifted
-            && let Some((_, column)) = columns.find(|(position, _)| is_empty(*position))
+    /// Reads a row, which has these rows below it.
+    fn add(&mut self, row: &'a Row<'a>, below: &[Row]) -> Result<(), Problem> {
+        let Self { layout, names, .. } = *self;
+        let typed = self.typed(row);
+        self.check_quotes(row)?;
+        if layout.payment(row).is_none()
+            && let Some(positions) = header_positions(row)
         {
-            return Err(Problem::EmptyCell(column));
+            // Two files that were joined repeat their header.
+            return if positions == layout.positions { Ok(()) } else { Err(Problem::SecondHeader) };
+        }
+        if other::is_comment(row, layout, names)? {
+            return Ok(());
+        }
+        if other::is_statement(row.line()) {
+            return Err(Problem::Statement);
+        }
+        // Two payments may have one amount, so an unlabelled total needs more above it.
+        let may_be_total = self.payments.len() > 1 || other::says_total(row, layout);
+        if may_be_total && typed.is_none() && other::is_total(row, self.sum, layout, names)? {
+            self.total = Some(row.line().number);
+            return Ok(());
+        }
+        let may_be_title = layout.header.is_none() && self.payments.is_empty();
+        if other::is_doubtful(row, if may_be_title { below } else { &[] }, layout, names) {
+            return Err(Problem::Doubtful);
         }
 
-        match cells[..] {
-            [_, _, _] => {
-                let mut sorted = [""; 3];
-                self.order
-                    .into_iter()
-                    .zip(cells)
-                    .for_each(|(column, cell)| sorted[column as usize] = cell);
-                Ok(sorted)
-            }
-            [_] if row.words().len() > 3 => Err(Problem::TooManyCells(row.words().len())),
-            [] | [_] | [_, _] => Err(Problem::TooFewCells),
-            [first, _, whole, rest]
-                if row.separator == Separator::Comma
-                    && !is_number(first)
-                    && is_number(whole)
-                    && is_number(rest) =>
-            {
-                Err(Problem::SplitAmount)
-            }
-            _ => Err(Problem::TooManyCells(cells.len())),
+        let cells @ [.., written] = typed.map_or_else(|| layout.cells(row), Ok)?;
+        let amount = amount::read(written)?;
+        self.add_currency(amount::currency(written))?;
+        if let Some(header) = layout.header.as_ref().filter(|_| typed.is_none()) {
+            self.check_other_columns(row, header, below.first())?;
         }
+        self.sum = self.sum.saturating_add(amount);
+        self.payments.push((row, cells, amount));
+        Ok(())
+    }
+
+    /// Fails if a stray quote has made one cell of the payments below it.
+    fn check_quotes(&self, row: &Row) -> Result<(), Problem> {
+        let lines = row.lines.chunks(1).filter(|_| row.lines.len() > 1);
+        let alone = lines.flat_map(|line| cells::rows(line, row.separator));
+        // One of a row's lines may be a payment by itself, if a memo runs over them.
+        let most = usize::from(self.layout.payment(row).is_some() && !row.line().has_hash());
+        let swallowed = alone.filter(|row| self.layout.payment(row).is_some()).nth(most);
+        swallowed.map_or(Ok(()), |_| Err(Problem::OpenQuote))
+    }
+
+    /// Fails if a column that is skipped changes the payment: by a second currency, a status, or the
+    /// rest of its amount.
+    fn check_other_columns(
+        &mut self,
+        row: &'a Row,
+        header: &'a Row,
+        next_row: Option<&Row>,
+    ) -> Result<(), Problem> {
+        let (layout, of_amount) = (self.layout, self.layout.positions[Column::Amount as usize]);
+        self.add_currency(header::currency(&header.cells[of_amount]))?;
+        for (position, (cell, heading)) in row.cells.iter().zip(&header.cells).enumerate() {
+            // `Ann,Ben,1,500` has its cells if a memo may be left out. A column of fees has only numbers.
+            let lacks_number = |other: &Row| {
+                let has_number =
+                    other.cells.get(position).is_some_and(|cell| amount::is_numeric(cell));
+                !has_number && layout.payment(other).is_some()
+            };
+            let mut neighbours =
+                self.payments.last().map(|(row, ..)| *row).into_iter().chain(next_row);
+            let may_be_rest = position == of_amount + 1
+                && row.separator == Separator::COMMA
+                && is_number(cell)
+                && matches!(cell.len(), 2 | 3);
+            if layout.positions.contains(&position) || cell.is_empty() {
+                continue;
+            } else if may_be_rest
+                && (cell.starts_with('0') || heading.is_empty() || neighbours.any(lacks_number))
+            {
+                return Err(Problem::SplitAmount);
+            } else if other::is_among(UNPAID, cell) {
+                return Err(Problem::Unpaid(quote(cell)));
+            } else if Currencies::of(cell).is_some() || heading.eq_ignore_ascii_case("currency") {
+                self.add_currency(Some(cell))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn add_currency(&mut self, currency: Option<&'a str>) -> Result<(), Problem> {
+        let Some(new) = currency.filter(|new| !self.currencies.contains(new)) else {
+            return Ok(());
+        };
+        let other = self.currencies.iter().find(|known| !Currencies::agree(known, new));
+        other.map_or(Ok(()), |known| Err(Problem::TwoCurrencies(quote(known), quote(new))))?;
+        self.currencies.push(new);
+        Ok(())
+    }
+
+    /// Returns the sentences about the columns and the skipped lines, unless all is plain.
+    fn notes(&self, titles: &[Row]) -> Vec<String> {
+        let mut order = COLUMNS;
+        order.sort_by_key(|column| self.layout.positions[*column as usize]);
+        let mut notes =
+            Vec::from_iter((order != COLUMNS).then(|| format!("The columns are {}.", list(order))));
+        let headings = self.layout.header.iter().flat_map(Row::filled);
+        let skipped = headings.filter(|cell| Column::named(cell).is_none());
+        let skipped: Vec<_> = skipped.map(|cell| format!("'{}'", quote(cell))).collect();
+        if !skipped.is_empty() {
+            let verb = plural(skipped.len(), "column is", "columns are");
+            notes.push(format!("{} {verb} skipped: {}.", skipped.len(), list(&skipped)));
+        }
+        let note =
+            |line: &&Line| format!("Line {} is skipped: '{}'.", line.number, quote(line.text()));
+        match &Vec::from_iter(titles.iter().map(Row::line).filter(|line| !line.has_hash()))[..] {
+            [first, _, .., last] => {
+                notes.push(format!("Lines {} to {} are skipped.", first.number, last.number))
+            }
+            titles => notes.extend(titles.iter().map(note)),
+        }
+        notes.extend(self.total.map(|line| format!("Line {line} is skipped: it is the total.")));
+        notes
     }
 }
