@@ -5,6 +5,7 @@
 
 use super::{Condition, ScenarioError};
 use raftbank_bank::base::{ServerId, Span};
+use raftbank_sim::sim::Flood;
 
 /// The failure of a statement that parsed correctly.
 ///
@@ -53,6 +54,8 @@ pub(super) enum PlayError {
     NoSeed { first: u64, last: u64, condition: Condition, within: Span },
     #[error("it takes more steps than the page plays at once; `raftbank run` plays it")]
     StepLimit,
+    #[error("{0}")]
+    Flood(Flood),
     #[error("accountability is violated: {0}")]
     Unaccountable(String),
     #[error("an invariant is violated: {0}")]

@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 impl World {
     /// Handles the next scheduled item, and moves the clock to its time. Returns false if nothing
-    /// is scheduled.
+    /// is scheduled, or a [flood](Self::flood) has stopped the world.
     ///
     /// Not every step has an event: a server may be woken and do nothing.
     pub fn step(&mut self) -> bool {
@@ -60,7 +60,7 @@ impl World {
     pub fn step_by(&mut self, limit: Time) -> bool {
         // Look before taking: a step that is not due must not affect the run.
         let (deferred, next) = self.next_entry();
-        if next.is_none_or(|next| next.at > limit) {
+        if next.is_none_or(|next| next.at > limit) || self.flood().is_some() {
             return false;
         }
 
@@ -72,13 +72,15 @@ impl World {
 
         // Any step may bring about what a disk repair is waiting for, such as a leader.
         self.advance_repairs();
+        self.check_for_flood();
         true
     }
 
     /// Returns the time of the next step.
     pub fn next_due(&mut self) -> Option<Time> {
         // An item that fell due while its server was paused happens now.
-        self.next_entry().1.map(|next| next.at.max(self.schedule.now))
+        let due = self.next_entry().1.map(|next| next.at.max(self.schedule.now));
+        due.filter(|_| self.flood().is_none())
     }
 
     /// Returns the server and the writes, if the next step completes a disk sync.

@@ -55,6 +55,7 @@ mod config;
 mod disks;
 mod events;
 mod fault;
+mod flood;
 mod forger;
 #[doc(hidden)]
 pub mod given_logs;
@@ -87,6 +88,7 @@ pub use clock::{Clock, RATE_FASTEST, RATE_SLOWEST, TRUE_RATE};
 pub use cluster::{Cluster, chain_of_file, disk_file};
 pub use config::{Config, ConfigError};
 pub use disks::{Disks, LostSession};
+pub use flood::Flood;
 pub use mirror::Mirror;
 pub use network::Flight;
 pub use node::{Down, Node};

@@ -18,6 +18,7 @@ pub(super) struct Network {
     pub(super) in_flight: Map<MessageId, Flight>,
     /// Links on which the next append with blocks will be altered: from, to.
     pub(super) tampers: Set<(ServerId, ServerId)>,
+    pub(super) flood: Option<super::Flood>,
     last_message: MessageId,
 }
 
@@ -43,6 +44,7 @@ impl Network {
             rng: stream(seed, "channel"),
             in_flight: Map::new(),
             tampers: Set::new(),
+            flood: None,
             last_message: MessageId(0),
         }
     }

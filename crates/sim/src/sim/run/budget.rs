@@ -29,6 +29,9 @@ pub(super) struct Budget {
 impl Budget {
     /// Charges a world's last turn (one step or one action), and fails if a limit is exceeded.
     pub(super) fn charge(&mut self, world: &World) -> Result<(), RunError> {
+        if let Some(flood) = world.flood() {
+            return Err(RunError::Flood(flood));
+        }
         let acted = world.actions().len() > self.actions;
         // A restart reads the server's whole disk, however short the action is.
         if acted {

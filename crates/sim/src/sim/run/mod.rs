@@ -120,6 +120,8 @@ pub enum RunError {
     TooManySteps(u64),
     /// The disks grow beyond what any browser stores, or are read too often.
     TooCostly,
+    /// Its messages multiply without end.
+    Flood(super::Flood),
     /// A text field is too long. These are the field's name and its limit.
     Text(&'static str, usize),
     /// The world cannot be created from the settings and disks.
@@ -149,6 +151,7 @@ impl fmt::Display for RunError {
                 "it takes more time or memory than a run may: its servers' disks grow too large, \
                  or are read too often",
             ),
+            Self::Flood(flood) => flood.fmt(f),
             Self::Text(what, most) => write!(f, "its {what} is longer than {most} characters"),
             Self::World(error) => error.fmt(f),
             Self::Stamps => f.write_str(

@@ -19,10 +19,6 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 /// once with full buffers, they make fewer than 5,000.
 const STEPS_AT_ONCE_MAX: u32 = 20_000;
 
-/// The number of messages in flight that counts as a flood, which would make a run take hours. The
-/// full buffers of nine paused servers hold fewer than 5,000.
-const IN_FLIGHT_MAX: usize = 10_000;
-
 /// The reason why a swarm run failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailureReason {
@@ -233,10 +229,8 @@ impl SwarmRun {
         let now = self.now();
         if self.steps_at_once >= STEPS_AT_ONCE_MAX {
             Some(format!("livelock: time did not advance from {now} for {STEPS_AT_ONCE_MAX} steps"))
-        } else if self.world().network.in_flight.len() > IN_FLIGHT_MAX {
-            Some(format!("flood: more than {IN_FLIGHT_MAX} messages are in flight at {now}"))
         } else {
-            None
+            self.world().flood().map(|flood| flood.to_string())
         }
     }
 

@@ -14,6 +14,11 @@ impl Controller {
     /// Runs the next scripted action or simulation step, if it is due by `limit`. In the past, that
     /// repeats the recorded run. Returns whether stepping can continue.
     pub(super) fn step_by(&mut self, limit: Time) -> bool {
+        if let Some(flood) = self.simulation().world().flood() {
+            self.play(false);
+            self.show_notice(&flood.to_string());
+            return false;
+        }
         if !self.is_in_script() {
             return self.session.run.branches.step_by(limit, &mut self.session.run.mirror);
         }
