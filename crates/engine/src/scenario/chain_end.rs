@@ -8,7 +8,7 @@ use super::evaluate::most_advanced;
 use raftbank_bank::base::{AccountId, Hash, Index, Set};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_sim::check::{Balances, Committed, Property};
-use raftbank_sim::sim::World;
+use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::{Event, EventKind};
 use std::fmt;
 
@@ -86,6 +86,15 @@ impl BankChain {
             let hash = committed.block(height).map(|block| block.hash());
             self.committed =
                 Some(ChainEnd { height, hash, balances: committed.balances().clone() });
+        }
+    }
+
+    /// Returns the hash of the bank's block at an index, unless the block is no longer kept.
+    pub(super) fn hash_at(&self, simulation: &Simulation, height: Index) -> Option<Hash> {
+        if self.is_in_doubt {
+            most_advanced(simulation.world())?.block_at(height).map(|block| block.hash())
+        } else {
+            simulation.checkers().committed().block(height).map(|block| block.hash())
         }
     }
 

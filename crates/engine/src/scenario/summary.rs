@@ -2,13 +2,16 @@
 
 use super::Past;
 use super::chain_end::ChainEnd;
-use raftbank_bank::base::ServerId;
+use raftbank_bank::base::{Hash, Index, ServerId};
 use raftbank_bank::server::Server;
-use raftbank_sim::sim::World;
+use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::{list, plural, thousands};
 
 /// The number of refused lines that are named.
 const LINES_NAMED: usize = 10;
+
+/// A function that returns the hash of the bank's block at an index, if that is still known.
+type HashAt<'a> = &'a dyn Fn(Index) -> Option<Hash>;
 
 /// The lines with which a run ends.
 #[doc(hidden)]
@@ -26,9 +29,12 @@ pub struct Summary {
 impl Summary {
     /// Sums up the run that `past` has followed. `lines` has the line of each payment, if they come
     /// from a file of payments.
-    pub fn of(world: &World, past: &Past, lines: &[usize]) -> Self {
+    pub fn of(simulation: &Simulation, past: &Past, lines: &[usize]) -> Self {
+        let world = simulation.world();
         let bank = past.chain.end(world);
-        let differences = world.nodes().filter_map(|(id, _)| difference(world, id, bank.as_ref()));
+        let hash_at = |height| past.chain.hash_at(simulation, height);
+        let differences =
+            world.nodes().filter_map(|(id, _)| difference(world, id, bank.as_ref(), &hash_at));
         let mut servers: Vec<_> = differences.collect();
         if past.chain.is_in_doubt {
             let doubt = "an invariant was violated, so a committed payment may be lost; the bank's \
@@ -70,11 +76,16 @@ fn payments(past: &Past, lines: &[usize]) -> String {
 }
 
 /// Says how a server differs from the bank, if it does.
-fn difference(world: &World, id: ServerId, bank: Option<&ChainEnd>) -> Option<String> {
+fn difference(
+    world: &World,
+    id: ServerId,
+    bank: Option<&ChainEnd>,
+    hash_at: HashAt,
+) -> Option<String> {
     let Some((server, bank)) = world.server(id).zip(bank) else {
         return Some(match (world.recover(id), bank) {
             (Ok(stored), Some(bank)) => {
-                format!("{id} is down: its disk has {}", chain(&stored, bank))
+                format!("{id} is down: its disk has {}", chain(&stored, bank, hash_at))
             }
             (Ok(_), None) => format!("{id} is down"),
             (Err(_), _) => format!("{id} is down, and its disk cannot be read"),
@@ -85,7 +96,7 @@ fn difference(world: &World, id: ServerId, bank: Option<&ChainEnd>) -> Option<St
         return None;
     }
     let how = if server.raft().membership().contains(id) { "differs" } else { "is not a member" };
-    let mut blocks = chain(server, bank);
+    let mut blocks = chain(server, bank, hash_at);
     if applied.height < server.tip().height().min(bank.height) {
         blocks += &format!(", but has applied only those up to {}", applied.height);
     }
@@ -93,13 +104,23 @@ fn difference(world: &World, id: ServerId, bank: Option<&ChainEnd>) -> Option<St
 }
 
 /// Compares a server's blocks with the bank's, to complete the sentence "it has …".
-fn chain(server: &Server, bank: &ChainEnd) -> String {
+fn chain(server: &Server, bank: &ChainEnd, hash_at: HashAt) -> String {
     let (last, committed) = (server.tip().height(), bank.height);
-    let at_end = server.block_at(committed).map(|block| block.hash());
-    if last < committed {
+    // A hash covers all earlier blocks, so the two chains differ from the fork on.
+    let differs = |height: &Index| {
+        let hashes = server.block_at(*height).map(|block| block.hash()).zip(hash_at(*height));
+        hashes.is_some_and(|(own, of_bank)| own != of_bank)
+    };
+    let fork = (1..=last.min(committed).0).rev().map(Index).take_while(differs).last();
+    if let Some(fork) = fork {
+        let blocks = if fork == last {
+            format!("another block {fork}")
+        } else {
+            format!("other blocks {fork} to {last}")
+        };
+        format!("{blocks} than the bank (a fork)")
+    } else if last < committed {
         format!("blocks only up to {last}, and the bank up to {committed}")
-    } else if at_end.is_some() && at_end != bank.hash {
-        format!("another block {committed} than the bank")
     } else if last == committed {
         "the bank's blocks".to_owned()
     } else if last == committed.next() {

@@ -1,6 +1,6 @@
 //! Tests that each line of a transcript is true where it stands, and that a run is summed up truly.
 
-use super::{Player, Scenario, Summary, parse_action, play, play_exactly, prepare_exactly};
+use super::{Player, Scenario, Summary, parse_action, play_exactly, prepare_exactly};
 use raftbank_bank::bank::Outcome;
 use raftbank_bank::base::random::stream;
 use raftbank_bank::base::{Endpoint, Index, Revision};
@@ -26,9 +26,8 @@ fn summary(text: &str) -> Summary {
     player(text).summary(&[])
 }
 
-#[allow(clippy::disallowed_methods, reason = "the failure must outlast the older revisions too")]
 fn error(text: &str) -> String {
-    play(&Scenario::parse(text).unwrap()).expect_err(text).message
+    play_exactly(&Scenario::parse(text).unwrap()).expect_err(text).message
 }
 
 /// What the trace says, read without the checkers.
@@ -158,7 +157,6 @@ fn a_confirmed_payment_counts_whoever_is_down() {
         let (transcripts, _) = play_exactly(&Scenario::parse(&text).unwrap()).unwrap();
         assert!(transcripts[0].last().unwrap().starts_with("ok: Alice 90, Bob 110"), "{crash}");
     }
-    // No older engine revision makes a wrong expectation pass.
     assert!(error(&format!("{CONFIRMED}\ncrash leader\nexpect Alice 100")).contains("Alice 90"));
 }
 
@@ -221,6 +219,23 @@ fn a_summary_lists_the_servers_that_differ_from_the_bank() {
         behind.servers[0]
             .starts_with("S3 differs: it has blocks only up to 1, and the bank up to 2")
     );
+}
+
+#[test]
+fn a_summary_tells_a_fork_from_a_server_that_is_behind() {
+    let fork = "cluster servers=3 leader=S1
+        isolate S1
+        Alice: transfer Bob 5 via S1
+        run until all answered";
+    let other = "another block 2 than the bank (a fork)";
+    for (more, start) in [("", "S1 differs: it has"), ("\ncrash S1", "S1 is down: its disk has")] {
+        let servers = summary(&format!("{fork}{more}")).servers;
+        assert!(servers[0].starts_with(&format!("{start} {other}")), "{servers:?}");
+    }
+
+    let longer = fork.replace("run until", "run 100ms\nBob: transfer Carol 1 via S1\nrun until");
+    let servers = summary(&longer).servers;
+    assert!(servers[0].starts_with("S1 differs: it has other blocks 2 to 3 than"), "{servers:?}");
 }
 
 #[test]
