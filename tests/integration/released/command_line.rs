@@ -39,7 +39,7 @@ fn run(release: &str, arguments: &[&str]) -> String {
 }
 
 /// Checks that today's JSON has every field of a release's. New fields are allowed.
-fn assert_extends(actual: &Value, released: &Value, path: &str) {
+pub(super) fn assert_extends(actual: &Value, released: &Value, path: &str) {
     match (actual, released) {
         (Value::Object(actual), Value::Object(released)) => {
             for (key, old) in released {
@@ -121,7 +121,9 @@ fn every_command_and_flag_still_exists() {
 /// From 0.4.0 on, `cli.txt` has no command lines, so each command is read from its usage line.
 #[test]
 fn every_command_and_flag_from_release_0_4_on_still_exists() {
-    for (release, commands) in PROFILE_RELEASES.into_iter().zip([12, 13, 13, 13]) {
+    for (release, commands) in
+        PROFILE_RELEASES.into_iter().chain(["ecdc76fc"]).zip([12, 13, 13, 13, 13])
+    {
         let helps = read(&format!("{release}/cli.txt"));
         let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
         assert_eq!(sections.len(), commands, "{release}");
@@ -214,7 +216,7 @@ fn the_link_to_a_step_opens_its_lesson() {
 }
 
 /// Parses CSV, and returns the cells of each row under the names of their columns.
-fn csv_rows(text: &str) -> Vec<BTreeMap<String, String>> {
+pub(super) fn csv_rows(text: &str) -> Vec<BTreeMap<String, String>> {
     let mut reader = csv::Reader::from_reader(text.as_bytes());
     reader.deserialize().collect::<Result<_, _>>().unwrap()
 }

@@ -145,3 +145,31 @@ fn a_servers_saved_state_keeps_its_fields() {
     let file = saved_state::file(simulation.world(), server, disk);
     assert_extends_file(&file, "21ce56d3/server_S1_state.json");
 }
+
+/// One of them has a waiting payment, and a learner with a wiped disk.
+#[test]
+fn the_banks_of_release_0_8_start_with_their_balances() {
+    let mut archived = archive("ecdc76fc", "keys").into_values();
+    let archived: Keys =
+        serde_json::from_str(&archived.rfind(|keys| keys.contains("Everything")).unwrap()).unwrap();
+    let mut file = read_json("ecdc76fc/everything.bank.json");
+    let downloaded: Keys = serde_json::from_value(file["keys"].take()).unwrap();
+    let banks = &expected("ecdc76fc")["banks"];
+    for (keys, bank) in [(saved_keys("ecdc76fc"), 0), (archived, 1), (downloaded, 1)] {
+        let simulation = start(keys, &[]);
+        assert_eq!(balances(&simulation), banks[bank]["balances"]);
+        assert_eq!(simulation.checkers().violations().count(), 0);
+        let commit = Index(banks[bank]["commit"].as_u64().unwrap());
+        let tip = simulation.checkers().committed().block(commit).unwrap();
+        assert_eq!(json!(tip.hash()), banks[bank]["tip_hash"]);
+    }
+}
+
+#[test]
+fn a_bank_of_release_0_8_keeps_every_setting() {
+    let file = read_json("ecdc76fc/every_setting.bank.json");
+    let cluster = file["keys"]["raftbank/cluster"].as_str().unwrap();
+    let Cluster { config, seed, .. } = record::read(cluster).unwrap();
+    let run = read_json("ecdc76fc/runs/every_setting.run.json");
+    assert_eq!((json!(config), seed), (run["config"].clone(), 18_446_744_073_709_551_557));
+}

@@ -121,8 +121,9 @@ pub(crate) async fn released_runs_open_by_script_file_and_link(page: &Page) {
     page.go(&format!("{}#lesson=figure_8", page.address())).await;
     page.sidebar().shows("Figure 8").await;
     page.drop_file(read("bef1916/figure_7.txt")).await;
+    page.sidebar().shows("add revision=0").await;
+    page.drop_file(read("bef1916/figure_7.txt").replace("seed=1", "seed=1 revision=0")).await;
     page.sidebar().shows("Figure 7").await;
-    page.sidebar().shows("plays on an older engine").await;
 }
 
 pub(crate) async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
@@ -186,4 +187,24 @@ pub(crate) async fn a_newer_bank_is_left_untouched(page: &Page) {
     page.reload().await;
     page.state().await;
     assert!(stored().await == before, "the storage was changed");
+}
+
+/// The decoder is in the tools' module, which only such a file fetches.
+pub(crate) async fn a_table_in_windows_1252_is_played(page: &Page) {
+    let has_decoder = async || {
+        let script = "return performance.getEntriesByType('resource')
+            .some(({ name }) => name.includes('raftbank-tools'))";
+        page.run(script, vec![]).await == true
+    };
+    page.state().await;
+    page.drop_file("From,To,Amount\nJosé,Zoë,1\nZoë,José,1").await;
+    page.sidebar().shows("2 paid").await;
+    assert!(!has_decoder().await);
+
+    let table = b"Miete M\xe4rz\r\nDate,To,From,Amount\r\n2026-03-01,Zo\xeb,Jos\xe9,10 \x80\r\n";
+    page.drop_file(table).await;
+    page.sidebar().shows("1 paid").await;
+    page.sidebar().shows("José is Alice and Zoë is Bob").await;
+    wait_for_alice_balance(page, 90).await;
+    assert!(has_decoder().await);
 }

@@ -1,7 +1,7 @@
 //! Tests of the releases from 0.4.0 on, whose files hold a whole browser profile and the links that
 //! were made in it.
 
-use super::{UNFLUSHED_STORAGE, open_journal, read, restore_storage};
+use super::{UNFLUSHED_STORAGE, navigate_away, open_journal, read, restore_storage};
 use crate::tests::banks::{expect_status, listed, open_list};
 use crate::tests::lab::wait_for_fragment;
 use e2e::{Locator, Page};
@@ -474,5 +474,119 @@ async fn expect_work_from_its_copy(page: &Page, release: &str) {
                 == storage[key]
         })
         .await;
+    }
+}
+
+/// The release whose samples have every stored name.
+const WITH_ALL_NAMES: &str = "ecdc76fc";
+
+pub(crate) async fn the_profile_of_0_8_keeps_its_banks_its_attacks_and_its_homework(page: &Page) {
+    let sample = |file: &str| read(&format!("{WITH_ALL_NAMES}/{file}"));
+    open_tab(page, WITH_ALL_NAMES).await;
+    page.sidebar().shows("he unsaved bank is gone").await;
+    wait_for_bank(page, WITH_ALL_NAMES, "Guided").await;
+    page.region("Your attacks").shows("6 survived, 1 lost money").await;
+    assert_eq!(listed(page, "name").await, json!(["Guided", "Everything “Zürich”"]));
+
+    page.open_from_learn("Hand in your answers").await;
+    let unpack = async |link: &str| page.run(UNPACK_HOMEWORK, vec![link.trim().into()]).await;
+    let link = homework_link(page).await;
+    assert_eq!(unpack(&link).await, unpack(&sample("homework.link")).await);
+
+    let other = listed(page, "id").await[1].clone();
+    page.run("return raftbank.openBank(arguments[0])", vec![other]).await;
+    wait_for_bank(page, WITH_ALL_NAMES, "Everything “Zürich”").await;
+}
+
+pub(crate) async fn a_tab_of_0_8_keeps_every_kind_of_run(page: &Page) {
+    for (tab, shown) in [
+        ("run", "charged twice"),
+        ("payments", "3 paid, 1 refused (line 5)"),
+        ("lab_run", "Your logs"),
+        ("own_copy", "From Compare"),
+        ("lesson", "Who steps down?"),
+        ("tour", "1. One server"),
+    ] {
+        page.state().await;
+        navigate_away(page, page.address()).await;
+        let restore = "sessionStorage.clear();
+            for (const pair of Object.entries(arguments[0])) sessionStorage.setItem(...pair)";
+        page.run(restore, vec![read_json(&format!("{WITH_ALL_NAMES}/tabs/{tab}.json"))]).await;
+        page.go(page.address()).await;
+        page.sidebar().shows(shown).await;
+    }
+}
+
+/// Removes the sentences from a result, which may be reworded, and a bank's id, which is random.
+fn without_prose(json: &mut Value) {
+    match json {
+        Value::Object(fields) => {
+            fields.retain(|key, _| {
+                !["headline", "reasons", "path", "remedies", "text", "branch"]
+                    .contains(&key.as_str())
+            });
+            if fields.contains_key("left_ms") {
+                fields.remove("id");
+            }
+            fields.values_mut().for_each(without_prose);
+        }
+        Value::Array(items) => items.iter_mut().for_each(without_prose),
+        _ => {}
+    }
+}
+
+pub(crate) async fn a_script_gets_the_results_of_0_8(page: &Page) {
+    const CALL_ALL: &str = "return (async () => {
+        const results = [];
+        for (const line of arguments[0].trim().split('\\n')) {
+          const { call, args } = JSON.parse(line);
+          try {
+            results.push({ result: (await raftbank[call](...args)) ?? null });
+          } catch {
+            results.push({ error: true });
+          }
+        }
+        return JSON.stringify(results);
+      })()";
+    let sample = |file: &str| read(&format!("{WITH_ALL_NAMES}/{file}"));
+    let call_all = async |lines: &str| -> Value {
+        let results = page.run(CALL_ALL, vec![lines.into()]).await;
+        let mut results = serde_json::from_str(results.as_str().expect("it is JSON")).unwrap();
+        without_prose(&mut results);
+        results
+    };
+    let open = async |name: &str| {
+        let run = read_json(&format!("{WITH_ALL_NAMES}/{name}"));
+        page.go_afresh(&format!("{}{}", page.address(), sample("runs/every_action.link").trim()))
+            .await;
+        page.wait_until("the link is open", async || page.state().await["seed"] == 8).await;
+        if name != "runs/every_action.run.json" {
+            page.run("return raftbank.load(arguments[0])", vec![run]).await;
+        }
+    };
+    page.state().await;
+
+    let calls = sample("expected/window.raftbank.jsonl");
+    open("runs/every_action.run.json").await;
+    let results = call_all(&calls).await;
+    for (position, line) in calls.lines().enumerate() {
+        let mut released: Value = serde_json::from_str(line).unwrap();
+        without_prose(&mut released);
+        assert_eq!(results[position]["result"], released["result"], "{}", released["call"]);
+        assert_eq!(results[position]["error"].is_null(), released["error"].is_null(), "{line}");
+    }
+
+    let mut shown = String::new();
+    for line in sample("expected/why.jsonl").lines() {
+        let released: Value = serde_json::from_str(line).unwrap();
+        let run = released["run"].as_str().expect("it names its run");
+        if shown != run {
+            open(run).await;
+            shown = run.to_owned();
+        }
+        let seek = json!({ "call": "seek", "args": [released["seek"]] });
+        let why = json!({ "call": "why", "args": [released["why"]] });
+        let results = call_all(&format!("{seek}\n{why}")).await;
+        assert_eq!(results[1]["result"]["claim"], released["result"]["claim"], "{why}");
     }
 }

@@ -153,6 +153,19 @@ fn a_broken_bank_that_a_release_downloaded_names_its_liar() {
 }
 
 #[test]
+fn the_banks_that_0_8_downloaded_keep_their_breaches_and_their_proof() {
+    let (_, mut session) = import_released("ecdc76fc/liars.bank.json");
+    wait(&mut session);
+    let cause = blame(&session);
+    for part in ["S1 was told", "two chains", "every candidate", "S4", "S5"] {
+        assert!(cause.contains(part), "{cause}");
+    }
+    let (_, mut session) = import_released("ecdc76fc/proved.bank.json");
+    wait(&mut session);
+    assert!(blame(&session).contains("Signatures prove that S2 lied."), "{}", blame(&session));
+}
+
+#[test]
 fn a_ruined_bank_that_0_7_downloaded_opens_and_is_listed_as_ruined() {
     let (_, mut session) = import_released("21ce56d3/ruined.bank.json");
     wait(&mut session);
