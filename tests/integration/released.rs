@@ -7,13 +7,17 @@
 mod change;
 mod command_line;
 mod saved_banks;
+mod stored_names;
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths_fa2ac1b;
 
 use raftbank::base::verdict::Verdict;
 use raftbank::base::{Revision, Time};
 use raftbank::check::Property;
-use raftbank::scenario::{Homework, Scenario, library, play, prepare, to_text};
+use raftbank::scenario::{
+    Homework, Preparation, PreparedLesson, Scenario, ScenarioError, TextOrigin, library,
+    play_exactly, to_text,
+};
 use raftbank::sim::run::link;
 use raftbank::sim::{Replay, Run, RunError, Simulation};
 use serde_json::{Value, json};
@@ -53,6 +57,14 @@ fn open(json: &str) -> Result<Replay, RunError> {
     let mut replay = Run::from_json(json)?.open()?;
     while !replay.advance(10_000)? {}
     Ok(replay)
+}
+
+/// Plays a text as if it had come in a link of an earlier release.
+fn play_linked(text: &str) -> Result<PreparedLesson, ScenarioError> {
+    let scenario = Scenario::parse(text)?;
+    let mut preparation = Preparation::of(&scenario, TextOrigin::SharedUnnamed, u64::MAX).unwrap();
+    while !preparation.advance(u64::MAX)? {}
+    Ok(preparation.into_lesson())
 }
 
 fn balances(simulation: &Simulation) -> Value {
@@ -284,7 +296,7 @@ fn an_old_run_keeps_its_revision_in_files_and_in_text() {
     let run = Run::from_json(&read("bef1916/faults.run.json")).unwrap();
     assert_eq!(Run::from_json(&run.to_json()), Ok(run.clone()));
     let scenario = Scenario::parse(&to_text(&run, "Old.").unwrap()).unwrap();
-    let again = play(&scenario).unwrap().1.to_run();
+    let again = play_exactly(&scenario).unwrap().1.to_run();
     assert_eq!((again.config, again.steps), (run.config.clone(), run.steps));
     let newer = open(&run.to_json().replace(r#""revision":0"#, r#""revision":99"#));
     assert!(newer.err().unwrap().to_string().starts_with("it needs engine revision 99"));
@@ -298,11 +310,7 @@ fn released_lessons_play_by_name_and_by_link() {
     }
     assert_eq!(lessons.len(), 59 + 99);
     for (name, text) in lessons {
-        assert_eq!(
-            Scenario::parse(&text).and_then(|scenario| prepare(&scenario)).err(),
-            None,
-            "{name}"
-        );
+        assert_eq!(play_linked(&text).err(), None, "{name}");
     }
 }
 
@@ -313,21 +321,19 @@ fn later_lessons_play_by_link_and_keep_their_names() {
         assert_eq!(lessons.len(), count);
         for (name, text) in lessons {
             assert!(library::find(&name).is_some(), "{release} {name}");
-            let playback = Scenario::parse(&text).and_then(|scenario| prepare(&scenario));
+            let playback = play_linked(&text);
             assert_eq!(playback.err(), None, "{release} {name}");
         }
     }
 }
 
 #[test]
-fn a_scenario_falls_back_to_the_oldest_engine_unless_it_names_one() {
+fn a_linked_scenario_finds_the_oldest_engine_unless_it_names_one() {
     let text = read("bef1916/figure_7.txt");
     let pinned = text.replace("seed=1", "seed=1 revision=1");
     let wrong = text.replace("S1 term 8", "S1 term 9");
     for (text, failing_line) in [(text, None), (pinned, Some(34)), (wrong, Some(34))] {
-        let scenario = Scenario::parse(&text).unwrap();
-        assert_eq!(play(&scenario).err().map(|error| error.line), failing_line);
-        assert_eq!(prepare(&scenario).err().map(|error| error.line), failing_line);
+        assert_eq!(play_linked(&text).err().map(|error| error.line), failing_line);
     }
 }
 
@@ -346,26 +352,27 @@ fn an_older_engine_that_violates_an_invariant_is_no_fallback() {
         heal
         run until a leader within 10s";
     let scenario = Scenario::parse(text).unwrap();
-    assert_eq!(play(&scenario).err().map(|error| error.line), Some(12));
-    let mut preparation = raftbank::scenario::Preparation::new(scenario, u64::MAX);
+    let mut preparation = Preparation::of(&scenario, TextOrigin::SharedUnnamed, u64::MAX).unwrap();
     assert_eq!(preparation.advance(u64::MAX).err().map(|error| error.line), Some(12));
     assert_eq!(preparation.engine_note(), None);
     let today = preparation.into_player().unwrap().into_simulation();
     assert!(today.checkers().is_clean());
     assert_eq!(today.world().config().rules.revision, raftbank::base::Revision::CURRENT);
     // A text that expects the violation was written for that engine.
-    let expecting = Scenario::parse(&format!("{text}\nexpect broken \"Durability\"")).unwrap();
-    assert!(!play(&expecting).unwrap().1.checkers().is_clean());
+    let expecting = play_linked(&format!("{text}\nexpect broken \"Durability\"")).unwrap();
+    assert_eq!(expecting.revision(), Revision(1));
 }
 
 /// Both releases wrote every setting into a run's text, but no revision.
 #[test]
-fn the_text_of_a_released_run_plays_on_its_engine() {
+fn the_text_of_a_released_run_plays_on_its_engine_only_from_a_link() {
     let run = Run::from_json(&read("fa2ac1b/faults.run.json")).unwrap();
     let text = raftbank::scenario::to_text(&run, "A claim.").unwrap();
     assert!(text.contains(" revision=1"), "{text}");
     let text = text.replace(" revision=1", "");
-    let (_, played) = raftbank::scenario::play(&Scenario::parse(&text).unwrap()).unwrap();
-    assert_eq!(played.world().config().rules, run.config.rules);
-    assert_eq!(played.world().steps(), run.steps);
+    let played = play_linked(&text).unwrap();
+    assert_eq!(played.last_run().run.config.rules, run.config.rules);
+    assert_eq!(played.last_run().run.steps, run.steps);
+    let written = Scenario::parse(&text).unwrap();
+    assert_eq!(written.opening().config.rules.revision, Revision::CURRENT);
 }

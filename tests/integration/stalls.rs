@@ -4,7 +4,7 @@
 
 use raftbank::base::{Revision, Span};
 use raftbank::disk::MemoryDisk;
-use raftbank::scenario::{Scenario, parse_action, play_exactly};
+use raftbank::scenario::{Preparation, Scenario, TextOrigin, parse_action, play_exactly};
 use raftbank::server::Fact;
 use raftbank::sim::swarm::{FailureReason, SwarmRun};
 use raftbank::sim::{Action, Disks, Mirror, Simulation};
@@ -179,7 +179,8 @@ fn a_released_lesson_keeps_the_revision_on_which_its_intended_answer_is_right() 
         &set_up[..set_up.find("stop S3").unwrap()]
     );
     let lesson = Scenario::parse(&lesson).unwrap();
-    #[expect(clippy::disallowed_methods, reason = "this tests the fallback")]
-    let prepared = raftbank::scenario::prepare_lesson(&lesson).unwrap();
+    let mut preparation = Preparation::of(&lesson, TextOrigin::SharedUnnamed, u64::MAX).unwrap();
+    while !preparation.advance(u64::MAX).unwrap() {}
+    let prepared = preparation.into_lesson();
     assert_eq!(prepared.revision(), Revision(5));
 }

@@ -6,8 +6,8 @@ mod comparison;
 mod leader_line;
 mod server_balance;
 
+use crate::scenario::Playback;
 use crate::scenario::{Attempt, Condition, Past, Player, Preparation, ScenarioError, Statement};
-use crate::scenario::{Playback, Scenario};
 use raftbank_sim::sim::{Simulation, World};
 
 #[doc(hidden)]
@@ -19,18 +19,6 @@ pub use crate::scenario::Preparation as Telling;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `ServerState`")]
 pub use crate::scenario::ServerState as Standing;
-
-#[doc(hidden)]
-#[deprecated(since = "0.3.0", note = "renamed to `prepare`")]
-pub fn tell(scenario: &Scenario) -> Result<Playback, ScenarioError> {
-    crate::scenario::prepare_within(scenario, u64::MAX)
-}
-
-#[doc(hidden)]
-#[deprecated(since = "0.3.0", note = "renamed to `prepare_within`")]
-pub fn tell_within(scenario: &Scenario, steps: u64) -> Result<Playback, ScenarioError> {
-    crate::scenario::prepare_within(scenario, steps)
-}
 
 impl Attempt {
     #[doc(hidden)]

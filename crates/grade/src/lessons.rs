@@ -163,8 +163,10 @@ impl Lessons {
         let key = (entry.name, revision);
         if !self.course.contains_key(&key) {
             let scenario = self.scenario(entry)?.as_ref().map_err(GradeError::clone);
-            let playing = match scenario.and_then(|scenario| Ok(scenario.for_work_of(revision)?)) {
-                Ok(scenario) => Playing::course(entry, scenario),
+            let playing =
+                scenario.and_then(|scenario| Ok(Playing::course(entry, scenario, revision)?));
+            let playing = match playing {
+                Ok(playing) => playing,
                 Err(why) => return Ok(Finished { result: Err(why), cost: 0 }),
             };
             self.course.insert(key, playing);
@@ -233,14 +235,15 @@ impl Foreign {
     ) -> Result<Finished<Rc<Task>>, Pending> {
         let playing = match self.playing.entry(revision) {
             btree_map::Entry::Occupied(started) => started.into_mut(),
-            btree_map::Entry::Vacant(place) => match self.scenario.for_work_of(revision) {
-                Ok(scenario) => place.insert(Box::new(Playing::foreign(
-                    scenario,
-                    text,
-                    self.outline,
-                    self.difference,
-                    cost_max,
-                ))),
+            btree_map::Entry::Vacant(place) => match Playing::foreign(
+                &self.scenario,
+                revision,
+                text,
+                self.outline,
+                self.difference,
+                cost_max,
+            ) {
+                Ok(playing) => place.insert(Box::new(playing)),
                 Err(why) => return Ok(Finished { result: Err(why.into()), cost: 0 }),
             },
         };

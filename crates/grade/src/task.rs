@@ -5,9 +5,10 @@
 use crate::cost::{self, Meter};
 use crate::questions::Quiz;
 use crate::{Entry, GradeError, Verdict};
-use raftbank_bank::base::Hash;
+use raftbank_bank::base::{Hash, Revision};
 use raftbank_engine::scenario::{
     AnswerKey, Difference, Grading, Preparation, Scenario, Statement, Submission, SubmissionError,
+    TextOrigin,
 };
 use raftbank_sim::sim::run::link;
 use std::rc::Rc;
@@ -47,8 +48,8 @@ pub(crate) struct Finished<T> {
 /// A lesson that is being played, to make a [`Task`] of it.
 pub(crate) struct Playing {
     entry: Option<&'static Entry>,
-    /// The pair of an address that opens the lesson.
-    address: String,
+    /// The lesson's text as the code of a link, unless it is the course's.
+    code: Option<String>,
     fingerprint: String,
     outline: Option<Hash>,
     difference: Option<Difference>,
@@ -95,19 +96,23 @@ impl Task {
 
 impl Playing {
     /// Starts playing a lesson of the course, whose cost is not limited.
-    pub(crate) fn course(entry: &'static Entry, scenario: Scenario) -> Self {
-        let address = format!("lesson={}", entry.name);
-        Self { entry: Some(entry), ..Self::new(scenario, address, STEPS_MAX, u64::MAX) }
+    pub(crate) fn course(
+        entry: &'static Entry,
+        scenario: &Scenario,
+        revision: Revision,
+    ) -> Result<Self, SubmissionError> {
+        Ok(Self { entry: Some(entry), ..Self::new(scenario, revision, STEPS_MAX, u64::MAX)? })
     }
 
     /// Starts playing a lesson that came in a link.
     pub(crate) fn foreign(
-        scenario: Scenario,
+        scenario: &Scenario,
+        revision: Revision,
         text: &str,
         outline: Hash,
         difference: Option<Difference>,
         cost_max: u64,
-    ) -> Self {
+    ) -> Result<Self, SubmissionError> {
         let mut lines = scenario.blocks.iter().flat_map(|block| &block.source);
         let is_unsliced = lines.any(|line| {
             let mut words = line.split_whitespace();
@@ -118,28 +123,34 @@ impl Playing {
         let whys = scenario.statements().filter(is_why).count() as u64;
         let unpaid = whys * cost::WHY + if is_unsliced { cost_max / 4 } else { 0 };
         let meter = Meter::starting_at(unpaid);
-        let address = format!("run={}", link::write_text(text));
-        Self {
+        Ok(Self {
+            code: Some(link::write_text(text)),
             outline: Some(outline),
             difference,
             unpaid,
             meter,
-            ..Self::new(scenario, address, steps, cost_max)
-        }
+            ..Self::new(scenario, revision, steps, cost_max)?
+        })
     }
 
-    fn new(scenario: Scenario, address: String, steps: u64, cost_max: u64) -> Self {
-        Self {
+    fn new(
+        scenario: &Scenario,
+        revision: Revision,
+        steps: u64,
+        cost_max: u64,
+    ) -> Result<Self, SubmissionError> {
+        let preparation = Preparation::of(scenario, TextOrigin::Work(revision), steps)?;
+        Ok(Self {
             entry: None,
-            address,
+            code: None,
             fingerprint: scenario.fingerprint(),
             outline: None,
             difference: None,
-            stage: Stage::Lesson(Box::new(Preparation::new(scenario, steps))),
+            stage: Stage::Lesson(Box::new(preparation)),
             meter: Meter::default(),
             cost_max,
             unpaid: 0,
-        }
+        })
     }
 
     /// Plays on. Returns `None` if the slice is used up first.
@@ -187,6 +198,10 @@ impl Playing {
 
     fn task(&self, played: Preparation) -> Result<Task, SubmissionError> {
         let lesson = played.into_lesson();
+        let address = match &self.code {
+            Some(code) => link::lesson_fragment(code, lesson.revision()),
+            None => format!("lesson={}", self.entry.map_or("", |entry| entry.name)),
+        };
         let idle = Submission::new(Vec::new());
         let challenge = lesson.challenge().map(|_| Grading::new(lesson.last_run(), &idle));
         Ok(Task {
@@ -195,7 +210,7 @@ impl Playing {
             fingerprint: self.fingerprint.clone(),
             outline: self.outline,
             answer_key: AnswerKey::of(&lesson),
-            quiz: Arc::new(Quiz::of(&lesson, &self.address)),
+            quiz: Arc::new(Quiz::of(&lesson, &address)),
             challenge: challenge.transpose()?,
             difference: self.difference,
         })

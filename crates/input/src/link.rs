@@ -115,6 +115,8 @@ pub struct LinkOptions {
     /// The block interval of the longest chain.
     pub interval: Option<String>,
     pub confirmations: Option<String>,
+    /// The engine revision on which a lesson's text was shared.
+    pub revision: Option<String>,
 }
 
 impl Link {
@@ -141,9 +143,13 @@ fn first_link(text: &str) -> Option<(Link, LinkOptions)> {
         let link = link.or_else(|| value("example").map(Link::Example));
         let link = link.or_else(|| value("homework").map(Link::Homework));
         let link = link.or_else(|| value("lab").map(|_| Link::Lab(fragment.clone())))?;
-        let [step, solution, work, compare, interval, confirmations] =
-            ["step", "solution", "work", "compare", "interval", "confirmations"].map(value);
-        Some((link, LinkOptions { step, solution, work, compare, interval, confirmations }))
+        let [step, solution, work, compare, interval, confirmations, revision] =
+            ["step", "solution", "work", "compare", "interval", "confirmations", "revision"]
+                .map(value);
+        Some((
+            link,
+            LinkOptions { step, solution, work, compare, interval, confirmations, revision },
+        ))
     })
 }
 
@@ -167,7 +173,8 @@ pub fn repair_fragment(fragment: &str) -> String {
         joined += &word[..end.unwrap_or(word.len())];
         // A full stop ends the link, unless it is the one in `=2.`, with which a code names its
         // format. In `step=2.`, the 2 is a step number instead.
-        let begins_code = joined.ends_with("=2.") && !joined.ends_with("step=2.");
+        let begins_code = joined.ends_with("=2.")
+            && !["step=2.", "revision=2."].iter().any(|number| joined.ends_with(number));
         let ends_sentence = joined.ends_with('.') && !begins_code;
         if end.is_some() || ends_sentence {
             break;

@@ -142,8 +142,7 @@ pub(super) fn folder_with(files: &[(&str, &str)]) -> TempDir {
 /// Runs the program in a folder, without a shell. Returns the exit code and the output.
 pub(super) fn result_in(folder: &TempDir, arguments: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
-    let output =
-        super::without_fallback(command.current_dir(folder).args(arguments).output().unwrap());
+    let output = command.current_dir(folder).args(arguments).output().unwrap();
     (output.status.code(), text(&output.stdout) + &text(&output.stderr))
 }
 
@@ -253,4 +252,15 @@ fn control_characters_do_not_reach_the_terminal() {
             "{printed:?}"
         );
     }
+}
+
+#[test]
+fn a_table_in_windows_1252_plays_as_its_twin_in_utf_8() {
+    let table = "Überweisungen;;;\r\nDatum;Empfänger;Absender;Betrag\r\n\
+                 05.01.2026;Zoë;José;10,00 €\r\n06.01.2026;José;Zoë;3,- €\r\nSumme;;;13,00 €\r\n";
+    let byte = |letter| if letter == '€' { 0x80 } else { u8::try_from(letter).unwrap() };
+    let (code, output) = result("run", table.chars().map(byte).collect::<Vec<_>>());
+    assert_eq!((code, output.clone()), result("run", table));
+    assert!(output.contains("José is Alice and Zoë is Bob"), "{output}");
+    assert!(output.contains("Alice 93, Bob 107, total 200"), "{output}");
 }

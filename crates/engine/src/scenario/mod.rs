@@ -3,9 +3,9 @@
 //! The tests, the lesson [`library`], the page's editor and the command line all use it. A
 //! [`Scenario`] is blocks of statements. A comment in its first line may say what it shows.
 //!
-//! - [`play`] executes one in a [`Simulation`](raftbank_sim::sim::Simulation) and returns a
+//! - [`play_exactly`] executes one in a [`Simulation`](raftbank_sim::sim::Simulation) and returns a
 //!   transcript.
-//! - [`prepare_lesson`] divides a lesson into the runs and steps that the page shows.
+//! - [`prepare_lesson_exactly`] divides a lesson into the runs and steps that the page shows.
 //! - An [`Attempt`] tracks a reader's progress on a challenge, and says which actions are allowed.
 //! - A [`Grading`] replays a reader's [`Submission`] and grades it again. A [`Regrading`] does so
 //!   on the engine revision that the reader had.
@@ -41,7 +41,6 @@ mod demonstration_tests;
 mod error;
 mod evaluate;
 mod export;
-mod fallback;
 mod fault_text;
 mod first_answer;
 mod former_questions;
@@ -57,6 +56,7 @@ mod lesson_statement;
 mod lesson_tests;
 pub mod library;
 mod obstacle;
+mod older_engines;
 mod opening;
 mod order;
 mod other_side;
@@ -69,6 +69,8 @@ pub mod prose;
 mod regrading;
 #[cfg(test)]
 mod repair_tests;
+#[cfg(test)]
+mod revision_tests;
 mod revisions;
 mod runner;
 mod script;
@@ -98,12 +100,13 @@ pub use opening::Opening;
 pub use other_side::ATTACK_SPAN_MAX;
 pub use past::Past;
 pub use playback::{Answer, Challenge, Moment, Playback, Question, Step};
-pub use playback::{prepare, prepare_exactly, prepare_within};
+pub use playback::{prepare_exactly, prepare_within};
 pub use preparation::Preparation;
-pub use prepared::{LessonStep, PreparedLesson, prepare_lesson, prepare_lesson_exactly};
+pub use prepared::{LessonStep, PreparedLesson, prepare_lesson_exactly};
 pub use raftbank_sim::action::{TextError as ScenarioError, parse_action};
 pub use regrading::Regrading;
-pub use runner::{Player, play, play_exactly};
+pub use revisions::{NoRevision, TextOrigin};
+pub use runner::{Player, play_exactly};
 pub use script::{Block, Scenario};
 pub use seek::Seek;
 pub use statement::{LONGEST_RUN, PATIENCE, Statement};

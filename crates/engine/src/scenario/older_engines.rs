@@ -1,9 +1,8 @@
-//! Retries a failing scenario on earlier engine revisions.
+//! Finds the earlier engine revisions for which a failing scenario may have been written.
 //!
 //! A [`Revision`] is a version of the engine's behaviour, and the engine can still play older ones.
-//! A scenario that depends on exact timing passes only on the revision that it was written for, and
-//! old scenarios do not name theirs. The result on an older revision is used only if the scenario
-//! passes there. Otherwise the failure on the current revision is reported.
+//! A scenario that depends on exact timing passes only on the revision that it was written for.
+//! [`TextOrigin`](super::TextOrigin) says what becomes of such a pass.
 
 use super::leader_line::LeaderLine;
 use super::shape::Shape;

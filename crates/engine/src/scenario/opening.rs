@@ -24,11 +24,6 @@ const SETTINGS: &str = "servers=, clients=, seed=, leader=, an account's opening
                         timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or \
                         on=";
 
-/// The settings that an exported run always lists. Together they identify an export, since nobody
-/// writes all of them by hand.
-const EXPORTED_SETTINGS: &str = "servers spares clients seed balance difficulty attempts block \
-    mempool compact \
-                        election heartbeat timeout sync";
 const A_NUMBER: &str = "a whole number";
 
 /// Parses the rest of a `cluster` statement. Omitted settings are those of [`Config::default`], or
@@ -38,8 +33,7 @@ const A_NUMBER: &str = "a whole number";
 /// `history=Alice,Bob,4;Bob,Carol,2` encodes the lines of a payment history.
 /// `off=pre-vote,check-quorum` switches rules off, and `on=signatures` switches on a rule that is
 /// off by default. `revision=` gives the version of the engine's behaviour to play, and `identity=`
-/// the random number that gives this bank its own signing keys, as in a run file. An exported run
-/// without `revision=` gets the same revision as a run file without one.
+/// the random number that gives this bank its own signing keys, as in a run file.
 pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError> {
     let start = cursor.at();
     let mut opening = Opening { config: Config::default(), seed: 1, leader: None };
@@ -56,15 +50,10 @@ pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError>
     }
     let config = &mut opening.config;
 
-    // Derive what was left out. An export without a revision was written before exports named one.
     // Accounts are numbered like their clients, so the highest named account gives their number.
-    let is_written = |key: &str| written.contains(&key.to_owned());
-    if EXPORTED_SETTINGS.split(' ').all(is_written) && !is_written("revision") {
-        config.rules.revision = Revision::UNSTATED;
-    }
     let named = config.opening_exceptions.keys().map(|account| account.number()).max();
     if let Some(named) = named
-        && !is_written("clients")
+        && !written.contains(&"clients".to_owned())
     {
         config.clients = named;
     }

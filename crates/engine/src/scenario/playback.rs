@@ -99,20 +99,12 @@ pub struct Playback {
 }
 
 /// Plays a whole scenario for display. For a lesson with several runs, this checks all of them and
-/// returns the first; [`prepare_lesson`](super::prepare_lesson) returns all.
-pub fn prepare(scenario: &Scenario) -> Result<Playback, ScenarioError> {
+/// returns the first; [`prepare_lesson_exactly`](super::prepare_lesson_exactly) returns all.
+pub fn prepare_exactly(scenario: &Scenario) -> Result<Playback, ScenarioError> {
     prepare_within(scenario, u64::MAX)
 }
 
-/// Like [`prepare`], but does not retry a failing scenario on older versions of the engine's
-/// behaviour.
-pub fn prepare_exactly(scenario: &Scenario) -> Result<Playback, ScenarioError> {
-    let mut preparation = Preparation::new(scenario.clone(), u64::MAX).exactly();
-    while !preparation.advance(u64::MAX)? {}
-    Ok(preparation.into_playback())
-}
-
-/// Like [`prepare`], with a limit on the number of simulation steps.
+/// Like [`prepare_exactly`], with a limit on the number of simulation steps.
 pub fn prepare_within(scenario: &Scenario, steps: u64) -> Result<Playback, ScenarioError> {
     let mut preparation = Preparation::new(scenario.clone(), steps);
     while !preparation.advance(u64::MAX)? {}

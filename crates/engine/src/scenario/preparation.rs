@@ -1,21 +1,24 @@
 //! Plays a scenario in slices, so that the page stays responsive while a lesson loads.
 //!
-//! The caller repeats [`Preparation::advance`] until it returns true, and then takes the result. If
-//! the scenario fails, it is played again from its start on each older engine revision that it may
-//! have been written for. Each such try is an *attempt*. If none passes, the first attempt's error
-//! is reported.
+//! The caller repeats [`Preparation::advance`] until it returns true, and then takes the result. A
+//! scenario that fails may be played again on older engine revisions, as its [`TextOrigin`] says. Each
+//! such try is an *attempt*. If none passes, the first attempt's error is reported.
 //!
 //! Each `cluster` line begins a *run*, which a [`Player`] executes. Budgets and limits count
 //! simulation steps.
 
 use super::annotations::Annotations;
 use super::intention::Inquiry;
+use super::revisions::OlderPass;
 use super::runner::{Player, at};
 use super::statement::Statement;
-use super::{Playback, PreparedLesson, Scenario, ScenarioError};
+use super::{Playback, PreparedLesson, Scenario, ScenarioError, SubmissionError, TextOrigin};
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Simulation;
 use std::collections::VecDeque;
+
+/// The step limit of an attempt that can only add advice to an error, so that the error comes soon.
+const ADVICE_STEPS_MAX: u64 = 50_000;
 
 /// A scenario that is being played incrementally to produce a [`Playback`].
 #[derive(Clone, Debug)]
@@ -40,7 +43,8 @@ pub struct Preparation {
     min_progress: f64,
     /// The failure of the first attempt, kept while older engine revisions are tried.
     first_failure: Option<Box<Failure>>,
-    may_fall_back: bool,
+    /// What a pass on an older revision means. Without it, none is tried.
+    older_pass: Option<OlderPass>,
     /// The search for the reason why an intended answer is wrong, which delays that error.
     inquiry: Option<Inquiry>,
     may_inquire: bool,
@@ -57,7 +61,17 @@ struct Failure {
 }
 
 impl Preparation {
-    /// Prepares to play a scenario in at most this many simulation steps.
+    /// Prepares to play a text of this origin. Fails if that names a newer revision than this engine.
+    pub fn of(
+        scenario: &Scenario,
+        origin: TextOrigin,
+        steps: u64,
+    ) -> Result<Self, SubmissionError> {
+        let scenario = origin.date(scenario)?;
+        Ok(Self { older_pass: origin.older_pass(), ..Self::new(scenario, steps) })
+    }
+
+    /// Prepares to play a scenario as it is, in at most this many simulation steps.
     pub fn new(scenario: Scenario, steps: u64) -> Self {
         let remaining: VecDeque<(usize, Statement)> =
             scenario.statements().map(|(line, statement)| (line, statement.clone())).collect();
@@ -73,7 +87,7 @@ impl Preparation {
             max_steps: steps,
             min_progress: 0.0,
             first_failure: None,
-            may_fall_back: true,
+            older_pass: None,
             inquiry: None,
             may_inquire: true,
             remaining,
@@ -84,8 +98,6 @@ impl Preparation {
 
     /// Advances by about this many steps, and returns whether the scenario has finished. The result
     /// does not depend on the slice size.
-    ///
-    /// Like [`play`](super::play), this retries a failing scenario on older engine revisions.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ScenarioError> {
         if let Some(inquiry) = &mut self.inquiry {
             return inquiry.advance(steps).map_or(Ok(false), Err);
@@ -94,13 +106,15 @@ impl Preparation {
         // An attempt on an older revision also fails if it ends with an unexpected violation.
         let failure = match self.advance_attempt(steps) {
             Ok(true) if self.first_failure.is_some() && !self.is_accepted() => None,
+            Ok(true) if self.older_pass == Some(OlderPass::IsAdvice) => return self.advise(),
             Ok(is_done) => return Ok(is_done),
             Err(error) => Some(error),
         };
 
-        // The scenario is not retried after it has used up the step limit.
-        let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
-        let may_retry = self.may_fall_back && !is_too_long;
+        // The scenario is not retried after it has used up the step limit, or flooded the network.
+        let is_too_long =
+            |player: &Player| player.steps_left == 0 || player.simulation.world().flood().is_some();
+        let may_retry = self.older_pass.is_some() && !self.player.as_ref().is_some_and(is_too_long);
         let older = if may_retry { self.scenario.for_older_engine(failure.as_ref()) } else { None };
         let min_progress = self.progress();
 
@@ -120,19 +134,32 @@ impl Preparation {
             self.inquiry = first.inquiry;
             return if self.inquiry.is_some() { Ok(false) } else { Err(first.error) };
         };
-        *self =
-            Self { first_failure: Some(first), min_progress, ..Self::new(older, self.max_steps) };
+        let Self { older_pass, max_steps, .. } = *self;
+        let is_advice = older_pass == Some(OlderPass::IsAdvice);
+        let older =
+            Self::new(older, if is_advice { max_steps.min(ADVICE_STEPS_MAX) } else { max_steps });
+        *self = Self { first_failure: Some(first), min_progress, older_pass, ..older };
         self.advance(steps)
     }
 
-    /// Disables the fallback to older engine revisions.
-    pub(super) fn exactly(self) -> Self {
-        Self { may_fall_back: false, ..self }
+    /// Ends an attempt that has passed. If the first one failed, its error stands, with advice.
+    fn advise(&mut self) -> Result<bool, ScenarioError> {
+        let Some(first) = self.first_failure.take() else { return Ok(true) };
+        let Failure { mut error, finished, player, .. } = *first;
+        let revision = self.scenario.opening().config.rules.revision;
+        error.message = format!(
+            "{}. If it was written for an earlier release, add revision={revision} to its 'cluster' \
+             line: it passes on that engine",
+            error.message.trim_end_matches('.')
+        );
+        self.finished = finished;
+        self.player = player;
+        Err(error)
     }
 
     /// Makes a failure final, for the runs of an [`Inquiry`].
     pub(super) fn without_inquiry(self) -> Self {
-        Self { may_inquire: false, ..self.exactly() }
+        Self { may_inquire: false, ..self }
     }
 
     /// Whether every run is free of violations that the scenario does not expect.

@@ -30,15 +30,8 @@ pub struct LessonStep<'a> {
 }
 
 /// Plays every run of a scenario for display.
-pub fn prepare_lesson(scenario: &Scenario) -> Result<PreparedLesson, ScenarioError> {
-    let mut preparation = Preparation::new(scenario.clone(), u64::MAX);
-    while !preparation.advance(u64::MAX)? {}
-    Ok(preparation.into_lesson())
-}
-
-/// Like [`prepare_lesson`], but does not retry a failing scenario on older engine revisions.
 pub fn prepare_lesson_exactly(scenario: &Scenario) -> Result<PreparedLesson, ScenarioError> {
-    let mut preparation = Preparation::new(scenario.clone(), u64::MAX).exactly();
+    let mut preparation = Preparation::new(scenario.clone(), u64::MAX);
     while !preparation.advance(u64::MAX)? {}
     Ok(preparation.into_lesson())
 }

@@ -1,7 +1,9 @@
 //! Grades a solution that may come from an earlier release, by the rules in `revisions`.
 
 use super::submission::MAX_STEPS;
-use super::{Grade, Grading, Preparation, PreparedLesson, Scenario, Submission, SubmissionError};
+use super::{
+    Grade, Grading, Preparation, PreparedLesson, Scenario, Submission, SubmissionError, TextOrigin,
+};
 use raftbank_bank::base::Revision;
 
 /// Plays a challenge on the engine revision of a submission, and grades that there, in slices.
@@ -51,7 +53,8 @@ impl Regrading {
                     let result = self.first_result.clone();
                     return result.unwrap_or(Err(SubmissionError::Stamps)).map(Some);
                 };
-                let preparation = Preparation::new(self.scenario.for_work_of(revision)?, MAX_STEPS);
+                let preparation =
+                    Preparation::of(&self.scenario, TextOrigin::Work(revision), MAX_STEPS)?;
                 self.stage = Some(Stage::Playing(Box::new(preparation)));
             }
             Some(Stage::Playing(mut preparation)) => match preparation.advance(steps) {

@@ -1,6 +1,6 @@
 //! Executes a scenario's statements in a simulation, and records a transcript.
 //!
-//! [`play`] is the entry. It makes a [`Player`] for each `cluster` line, and gives it the following
+//! [`play_exactly`] is the entry. It makes a [`Player`] for each `cluster` line, and gives it the following
 //! statements one by one. After every simulation step, the player passes the new events on to the
 //! transcript, to the [`Past`] that conditions ask about, and to the builder of the lesson.
 //!
@@ -47,34 +47,8 @@ pub struct Player {
 /// Fails if an action is impossible, a wait times out, an expectation is not met, or a checker
 /// finds a violation. The error message then ends with that block's transcript so far.
 ///
-/// A failing scenario that may have been written for an older revision is retried on it. That
-/// result counts only if the scenario passes there.
-pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
-    play_exactly(scenario).or_else(|error| play_older(scenario, Some(&error)).ok_or(error))
-}
-
-/// Goes back one engine revision at a time, until the scenario passes or cannot be that old.
-fn play_older(
-    scenario: &Scenario,
-    failure: Option<&ScenarioError>,
-) -> Option<(Vec<Vec<String>>, Simulation)> {
-    let older = scenario.for_older_engine(failure)?;
-    match play_runs(&older) {
-        // The flag says that the runs had no unexpected violation.
-        Ok((outputs, last, true)) => Some((outputs, last)),
-        Ok(_) => play_older(&older, None),
-        Err(error) => play_older(&older, Some(&error)),
-    }
-}
-
-/// Like [`play`], but never falls back to an older engine revision.
+/// The scenario is played on exactly the engine revision that it names, or else on today's.
 pub fn play_exactly(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
-    play_runs(scenario).map(|(outputs, last, _)| (outputs, last))
-}
-
-/// Returns the transcripts, the last run, and whether every run is free of unexpected violations.
-fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool), ScenarioError> {
-    let mut is_accepted = true;
     let mut player: Option<Player> = None;
     let mut outputs = Vec::new();
     let mut notes = Annotations::of(scenario);
@@ -84,7 +58,6 @@ fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool)
             // Another `cluster` replaces the player, so the earlier run is read out first.
             if let (Some(earlier), Statement::Cluster(_)) = (&mut player, statement) {
                 output.extend(earlier.take_output());
-                is_accepted &= scenario.accepts(&earlier.simulation);
             }
             notes.hand_over(&mut player, *line, statement);
             let result = Player::play_statement(&mut player, *line, statement);
@@ -96,8 +69,7 @@ fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool)
     }
     let mut player = player.expect("a parsed scenario sets up a cluster");
     player.finish().map_err(|error| with_cause(error, scenario, Some(&player)))?;
-    is_accepted &= scenario.accepts(&player.simulation);
-    Ok((outputs, player.simulation, is_accepted))
+    Ok((outputs, player.simulation))
 }
 
 /// Adds the extension that is to blame, if the error is about an intended answer.
@@ -328,7 +300,7 @@ impl Player {
     /// Sums up the run so far. `lines` is as for [`Summary::of`].
     #[doc(hidden)]
     pub fn summary(&self, lines: &[usize]) -> Summary {
-        Summary::of(self.simulation.world(), &self.past, lines)
+        Summary::of(&self.simulation, &self.past, lines)
     }
 
     pub fn simulation(&self) -> &Simulation {
@@ -411,6 +383,9 @@ impl Player {
     pub(super) fn observe_events(&mut self) -> Result<(), PlayError> {
         self.steps_left = self.steps_left.checked_sub(1).ok_or(PlayError::StepLimit)?;
         let (world, trace) = (self.simulation.world(), self.simulation.trace());
+        if let Some(flood) = world.flood() {
+            return Err(PlayError::Flood(flood));
+        }
         trace.after(self.last_event).for_each(|event| self.transcript.observe(event, world));
         self.transcript.follow(self.simulation.checkers().committed());
         self.last_event = trace.last_id();

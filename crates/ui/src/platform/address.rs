@@ -18,6 +18,7 @@
 //! | `with` | parts of an embed besides the diagram: `nothing`, `clock` (timeline) or `story` (timeline and sidebar) |
 //! | `theme` | `light` or `dark`; otherwise the user's choice. `www/js/theme.js` reads it |
 
+use raftbank_bank::base::Revision;
 use raftbank_input::Fragment;
 use raftbank_sim::sim::run::link;
 use raftbank_sim::sim::run::link::parameter;
@@ -86,18 +87,25 @@ const LESSON: &str = "lesson";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkTarget<'a> {
     Run(&'a str),
+    /// The code of a lesson's text, and its engine revision.
+    Text(&'a str, Revision),
     Lesson(&'a str),
 }
 
 impl<'a> LinkTarget<'a> {
     pub fn of(address: &'a str) -> Option<Self> {
-        let run = parameter(address, link::KEY).map(Self::Run);
+        let revision = parameter(address, link::REVISION).and_then(|number| number.parse().ok());
+        let run = parameter(address, link::KEY).map(|code| match revision {
+            Some(revision) => Self::Text(code, Revision(revision)),
+            None => Self::Run(code),
+        });
         run.or_else(|| parameter(address, LESSON).map(Self::Lesson))
     }
 
     pub(crate) fn pair(self) -> String {
         match self {
             Self::Run(code) => format!("{}={code}", link::KEY),
+            Self::Text(code, revision) => link::lesson_fragment(code, revision),
             Self::Lesson(name) => format!("{LESSON}={name}"),
         }
     }
@@ -231,9 +239,12 @@ mod tests {
     #[test]
     fn written_addresses_parse_back() {
         for display in [Display::Page, Display::Lecture, Display::Embed] {
-            for wanted in
-                [None, Some(LinkTarget::Run("2.abc-_")), Some(LinkTarget::Lesson("terms"))]
-            {
+            for wanted in [
+                None,
+                Some(LinkTarget::Run("2.abc-_")),
+                Some(LinkTarget::Text("2.abc", Revision(7))),
+                Some(LinkTarget::Lesson("terms")),
+            ] {
                 let address = write(&format!("{PAGE}#run=old"), wanted, display);
                 assert!(address.starts_with(PAGE), "{address}");
                 assert_eq!(Display::of(&address), display, "{address}");

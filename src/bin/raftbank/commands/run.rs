@@ -122,14 +122,15 @@ fn list() {
 
 /// Plays what the argument names. Returns true if every run passed.
 fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
-    let (text, options) = playable::read(file)?;
-    if (arguments.servers.is_some() || arguments.balance.is_some()) && !is_payment_file(&text) {
+    let playable = playable::read(file)?;
+    let text = &playable.text;
+    if (arguments.servers.is_some() || arguments.balance.is_some()) && !is_payment_file(text) {
         return Err(SettingsOfOwn.into());
     }
-    if let Some(code) = options.solution {
-        return grade(&text, &code, arguments);
+    if let Some(code) = &playable.options.solution {
+        return grade(text, code, arguments);
     }
-    let opened = Opened::of(file, &text, arguments.bank())?;
+    let opened = Opened::of(file, &playable, arguments.bank())?;
     let count = opened.parts.len();
     let quiet = arguments.is_quiet();
 
@@ -148,7 +149,7 @@ fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
         if count > 1 && arguments.link.is_none() {
             print_line(format!("run {part} of {count}"), quiet);
         }
-        clean &= play_run(&opened, part - 1, &text, arguments)?;
+        clean &= play_run(&opened, part - 1, text, arguments)?;
     }
 
     // A scenario that ended early is an error, but only after its runs have been shown.
@@ -245,8 +246,12 @@ fn play_run(
         terminal::print(&to_text(&export(), &opened.claim)?);
     }
     if let Some(address) = &arguments.link {
-        let code = if opened.is_lesson { link::write_text(text) } else { link::write(&export()) };
-        outln!("{address}#{}={code}", link::KEY);
+        let fragment = if opened.is_lesson {
+            link::lesson_fragment(&link::write_text(text), opened.revision())
+        } else {
+            format!("{}={}", link::KEY, link::write(&export()))
+        };
+        outln!("{address}#{fragment}");
         return Ok(true);
     }
 

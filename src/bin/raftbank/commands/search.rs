@@ -144,7 +144,9 @@ fn settings(arguments: &Arguments) -> Result<Config, Error> {
 
 fn read_settings(argument: &str) -> Result<Config, SettingsError> {
     match playable::read_file_or_link(argument) {
-        Ok((text, _)) if Kind::of(&text) == Kind::Run => Ok(Run::from_json(&text)?.config),
+        Ok(playable::Playable { text, .. }) if Kind::of(&text) == Kind::Run => {
+            Ok(Run::from_json(&text)?.config)
+        }
         // These two errors have advice on scenarios and lessons, which a search does not take.
         Err(PlayableError::Unknown(beginning)) => Err(SettingsError::Unknown(beginning)),
         Ok(_) | Err(PlayableError::NoLesson { .. }) => Err(SettingsError::NotARun),

@@ -5,8 +5,10 @@
 //! *engine revision* is a version of the simulator's behaviour. Older ones are kept, so that the
 //! runs of earlier releases still replay exactly.
 
+use super::playable::Playable;
 use super::source;
 use super::terminal::Progress;
+use raftbank::base::Revision;
 use raftbank::input::{Kind, Link};
 use raftbank::scenario::{Past, Player, Preparation, Scenario, ScenarioError, Statement, Summary};
 use raftbank::sim::{Config, Replay, Run, RunError, Simulation};
@@ -59,20 +61,38 @@ pub(crate) struct Played {
 }
 
 impl Opened {
-    /// Reads a run, or plays a scenario. `text` is the content of the argument `file`. A file of
+    /// Reads a run, or plays a scenario. `playable` is the content of the argument `file`. A file of
     /// payments is played in a bank with the settings `bank`.
-    pub(crate) fn of(file: &str, text: &str, bank: Config) -> Result<Self, Box<dyn Error>> {
+    pub(crate) fn of(
+        file: &str,
+        playable: &Playable,
+        bank: Config,
+    ) -> Result<Self, Box<dyn Error>> {
+        let text = &playable.text;
         if payment_file::is_payment_file(text) {
             let reading = payment_file::read(text)?;
-            let opened = play_scenario(reading.scenario(bank)?, &reading.lines())?;
+            let scenario = reading.scenario(bank)?;
+            let preparation = Preparation::new(scenario.clone(), u64::MAX);
+            let opened = play_scenario(&scenario, preparation, &reading.lines())?;
             return Ok(Self { introduction: Some(opened.claim.clone()), ..opened });
         }
         if Kind::of(text) != Kind::Run {
-            return Ok(play_scenario(Scenario::parse(text)?, &[])?);
+            let scenario = Scenario::parse(text)?;
+            let preparation = Preparation::of(&scenario, playable.origin, u64::MAX)?;
+            return Ok(play_scenario(&scenario, preparation, &[])?);
         }
         let origin = if is_link(file) { "a link".to_owned() } else { source::name(file) };
         let claim = format!("The run of {origin}.");
         Ok(Self::stored(Run::from_json(text)?, claim))
+    }
+
+    /// Returns the newest engine revision of its runs.
+    pub(crate) fn revision(&self) -> Revision {
+        let revision = |part: &Part| match part {
+            Part::Stored(run) => run.config.rules.revision,
+            Part::Played(played) => played.simulation.world().config().rules.revision,
+        };
+        self.parts.iter().map(revision).fold(Revision::OLDEST, Revision::max)
     }
 
     pub(crate) fn stored(run: Run, claim: String) -> Self {
@@ -89,11 +109,14 @@ impl Opened {
 }
 
 /// Plays a scenario as far as it goes. `lines` has the line of each payment in a file of payments.
-fn play_scenario(scenario: Scenario, lines: &[usize]) -> Result<Opened, ScenarioError> {
+fn play_scenario(
+    scenario: &Scenario,
+    mut preparation: Preparation,
+    lines: &[usize],
+) -> Result<Opened, ScenarioError> {
     let is_lesson = scenario.is_lesson();
     let ends_with_check = matches!(scenario.statements().last(), Some((_, Statement::Check)));
     let claim = scenario.claim.clone();
-    let mut preparation = Preparation::new(scenario, u64::MAX);
     let mut progress = Progress::start("playing");
     let failure = loop {
         match preparation.advance(STEPS_PER_UPDATE) {
@@ -173,7 +196,7 @@ fn finish(mut replay: Replay, print: Option<Print>) -> Result<Replayed, RunError
             }
             past.update(replay.simulation());
             if has_ended {
-                let summary = Summary::of(replay.simulation().world(), &past, &[]);
+                let summary = Summary::of(replay.simulation(), &past, &[]);
                 return Ok(Replayed { replay, summary });
             }
         }

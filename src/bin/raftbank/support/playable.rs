@@ -7,7 +7,7 @@ use super::source::{self, SourceError};
 use raftbank::base::quote;
 use raftbank::input::{Fragment, Kind, Link, LinkOptions};
 use raftbank::nakamoto::Example;
-use raftbank::scenario::library;
+use raftbank::scenario::{NoRevision, TextOrigin, library};
 use raftbank::sim::run::link::{self, LinkError};
 use raftbank_engine::payment_file::is_payment_file;
 
@@ -17,6 +17,8 @@ pub(crate) enum PlayableError {
     Source(#[from] SourceError),
     #[error(transparent)]
     Link(#[from] LinkError),
+    #[error(transparent)]
+    Revision(#[from] NoRevision),
     #[error("there is no such file or lesson. {}", hint(.0))]
     NoFileOrLesson(Option<&'static str>),
     #[error("there is no such file. Save a scenario in a file, or name '-' and pipe it in")]
@@ -50,14 +52,28 @@ pub(crate) enum PlayableError {
     OwnBank,
 }
 
-/// Returns the text of the run or scenario that an argument names, and the options of its link.
-pub(crate) fn read(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
+/// A run or a scenario, as text.
+pub(crate) struct Playable {
+    pub text: String,
+    pub origin: TextOrigin,
+    /// The options of its link, if it came in one.
+    pub options: LinkOptions,
+}
+
+impl Playable {
+    fn written(text: String) -> Self {
+        Self { text, origin: TextOrigin::Written, options: LinkOptions::default() }
+    }
+}
+
+/// Returns the run or scenario that an argument names.
+pub(crate) fn read(argument: &str) -> Result<Playable, PlayableError> {
     // A file comes first. Without one, the argument may be the name of a lesson, which a folder of
     // the same name does not hide.
     match read_file_or_link(argument) {
         Err(PlayableError::Source(error)) if !matches!(error, SourceError::Input(_)) => {
             match lesson(argument) {
-                Some(text) => Ok((text, LinkOptions::default())),
+                Some(text) => Ok(Playable::written(text)),
                 None if matches!(error, SourceError::NotFound)
                     && argument.starts_with("cluster ") =>
                 {
@@ -74,9 +90,9 @@ pub(crate) fn read(argument: &str) -> Result<(String, LinkOptions), PlayableErro
 }
 
 /// Like [`read`], but does not take the argument for the name of a lesson.
-pub(crate) fn read_file_or_link(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
+pub(crate) fn read_file_or_link(argument: &str) -> Result<Playable, PlayableError> {
     if let Some(link) = Link::find(argument) {
-        return Ok((follow(link)?, LinkOptions::find(argument)));
+        return follow(link, LinkOptions::find(argument));
     }
     let text = source::read_file(argument).map_err(|error| match error {
         SourceError::NotFound | SourceError::Io(_) => without_run(argument).unwrap_or(error.into()),
@@ -85,14 +101,14 @@ pub(crate) fn read_file_or_link(argument: &str) -> Result<(String, LinkOptions),
 
     // A file may hold a link too. For what cannot be played, the error says where to open it.
     match Kind::of(&text) {
-        Kind::Link(link) => Ok((follow(link)?, LinkOptions::find(&text))),
+        Kind::Link(link) => follow(link, LinkOptions::find(&text)),
         Kind::Excerpt | Kind::Disk => Err(PlayableError::Evidence),
         Kind::Bank => Err(PlayableError::Bank),
         Kind::Unknown if !is_payment_file(&text) => {
             let first = text.trim().lines().next().unwrap_or_default();
             Err(without_run(first).unwrap_or_else(|| PlayableError::Unknown(quote(first))))
         }
-        _ => Ok((text, LinkOptions::default())),
+        _ => Ok(Playable::written(text)),
     }
 }
 
@@ -124,14 +140,21 @@ fn without_run(address: &str) -> Option<PlayableError> {
         .or(fragment.has("compare").then_some(PlayableError::OwnBank))
 }
 
-/// Returns the text of the run or scenario that a link names or holds.
-fn follow(link: Link) -> Result<String, PlayableError> {
+/// Returns the run or scenario that a link names or holds.
+fn follow(link: Link, options: LinkOptions) -> Result<Playable, PlayableError> {
     match link {
-        Link::Run(code) => Ok(link::read_text(&code)?),
-        Link::Lesson(name) | Link::Example(name) => lesson(&name).ok_or_else(|| {
-            let name = quote(&name);
-            PlayableError::NoLesson { closest: names::closest(&name, names::playable()), name }
-        }),
+        Link::Run(code) => {
+            let origin = TextOrigin::of_link(options.revision.as_deref())?;
+            Ok(Playable { text: link::read_text(&code)?, origin, options })
+        }
+        Link::Lesson(name) | Link::Example(name) => match lesson(&name) {
+            Some(text) => Ok(Playable { options, ..Playable::written(text) }),
+            None => {
+                let name = quote(&name);
+                let closest = names::closest(&name, names::playable());
+                Err(PlayableError::NoLesson { closest, name })
+            }
+        },
         Link::Lab(_) => Err(PlayableError::Exercise),
         Link::Homework(_) => Err(PlayableError::Homework),
         _ => Err(PlayableError::UnsupportedLink),

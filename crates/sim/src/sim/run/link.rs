@@ -21,11 +21,15 @@ use super::{Run, RunError};
 use miniz_oxide::deflate::{CompressionLevel, compress_to_vec};
 use miniz_oxide::inflate::stream::{self, InflateState};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
+use raftbank_bank::base::Revision;
 use raftbank_bank::base::base64url::{self, Base64Error};
 use raftbank_input::{Fragment, Kind};
 
 /// The fragment key whose value is the run.
 pub const KEY: &str = "run";
+
+/// The fragment key whose value is the engine revision of a lesson's text.
+pub const REVISION: &str = "revision";
 
 /// The length up to which links work everywhere, in characters.
 pub const SHORT: usize = 2_000;
@@ -128,6 +132,12 @@ fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
         Base64Error::Letter(letter) => LinkError::Letter(letter),
         Base64Error::Cut => LinkError::Damaged,
     })
+}
+
+/// Returns the fragment that opens the code of a lesson's text on this engine revision. The revision
+/// stands beside the text, so that the lesson keeps its fingerprint.
+pub fn lesson_fragment(code: &str, revision: Revision) -> String {
+    format!("{KEY}={code}&{REVISION}={revision}")
 }
 
 /// Writes a run as a link's code.

@@ -7,8 +7,9 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::runtime::session::SessionCommand;
+use raftbank_bank::base::Revision;
 use raftbank_engine::scenario::library::{Entry, LIBRARY};
-use raftbank_engine::scenario::{Scenario, library, to_text};
+use raftbank_engine::scenario::{Scenario, TextOrigin, library, to_text};
 
 /// A step index beyond every lesson's steps, which opens its summary.
 const LAST_PAGE: usize = usize::MAX;
@@ -39,7 +40,12 @@ impl Controller {
         // Compare is opened from a lesson's summary, so *Leave* and Back return there.
         let start = if self.compared_lesson() == Some(name) { Start::At(LAST_PAGE) } else { start };
         match text {
-            Some(text) => self.open_scenario(&text, library::find(name).map(Source::Course), start),
+            Some(text) => self.open_scenario(
+                &text,
+                TextOrigin::Written,
+                library::find(name).map(Source::Course),
+                start,
+            ),
             None => {
                 // Close the panel, so that the banner is visible.
                 self.screen.state.look.panel = None;
@@ -51,9 +57,16 @@ impl Controller {
 
     /// Opens the lesson that was on screen before a reload. `name` is its name in the course, if it
     /// had one.
-    pub(crate) fn reopen_lesson(&mut self, name: &str, text: &str, step: usize) {
+    pub(crate) fn reopen_lesson(
+        &mut self,
+        name: &str,
+        text: &str,
+        revision: Option<Revision>,
+        step: usize,
+    ) {
+        let origin = revision.map_or(TextOrigin::SharedUnnamed, TextOrigin::Shared);
         let entry = library::find(name).filter(|entry| text.contains(entry.title));
-        self.open_scenario(text, entry.map(Source::Course), Start::At(step));
+        self.open_scenario(text, origin, entry.map(Source::Course), Start::At(step));
     }
 
     /// Returns the entry of the course that a scenario from a link may be a copy of.
@@ -66,7 +79,13 @@ impl Controller {
     ///
     /// A solution is judged by its task alone: in a reworded challenge it is one to the course's, and
     /// in an altered one it is marked.
-    pub(crate) fn open_copy(&mut self, text: &str, course_text: Option<String>, start: Start) {
+    pub(crate) fn open_copy(
+        &mut self,
+        text: &str,
+        origin: TextOrigin,
+        course_text: Option<String>,
+        start: Start,
+    ) {
         let scenario = Scenario::parse(text).ok();
         let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
         let mut source = None;
@@ -87,7 +106,7 @@ impl Controller {
                 return self.receive_lesson(entry.name, course_text, start);
             }
         }
-        self.open_scenario(text, source, start);
+        self.open_scenario(text, origin, source, start);
     }
 
     /// Returns the name of the lesson whose run is open in Compare.

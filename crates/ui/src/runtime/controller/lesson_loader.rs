@@ -14,6 +14,7 @@ use crate::features::sidebar::start::step_index;
 use crate::platform::address::Display;
 use raftbank_engine::scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
+    TextOrigin,
 };
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::{History, HistoryReplay};
@@ -83,27 +84,36 @@ pub(super) enum Loading {
 impl Controller {
     /// Starts loading a scenario at a step. An invalid scenario changes nothing.
     pub(crate) fn begin_scenario(&mut self, text: &str, step: usize) {
-        self.open_scenario(text, None, Start::At(step));
+        self.open_scenario(text, TextOrigin::Written, None, Start::At(step));
     }
 
     /// Like [`Self::begin_scenario`]. Without a `source`, the scenario is not part of the course.
-    pub(crate) fn open_scenario(&mut self, text: &str, source: Option<Source>, start: Start) {
+    pub(crate) fn open_scenario(
+        &mut self,
+        text: &str,
+        origin: TextOrigin,
+        source: Option<Source>,
+        start: Start,
+    ) {
         // Cancel any earlier load.
         self.cancel_loading();
         self.lessons.opened_from = None;
         match Scenario::parse(text) {
-            Ok(mut scenario) => {
+            Ok(scenario) => {
                 let source = source.unwrap_or_else(|| Source::Text(scenario.fingerprint()));
                 // Outside the course, the right answers may depend on the student's revision.
                 let revision =
                     start.hand_in().map(HandIn::revision).or_else(|| self.begun_revision(&source));
-                if let Some(revision) = revision.filter(|_| source.course().is_none()) {
-                    scenario = match scenario.for_work_of(revision) {
-                        Ok(as_answered) => as_answered,
-                        Err(error) => return self.report_grading_error(&error),
+                let work = revision.filter(|_| source.course().is_none()).map(TextOrigin::Work);
+                let preparation =
+                    match Preparation::of(&scenario, work.unwrap_or(origin), STEPS_MAX) {
+                        Ok(preparation) => Box::new(preparation),
+                        Err(error) if work.is_some() => return self.report_grading_error(&error),
+                        Err(error) => {
+                            return self
+                                .report_not_opened(format!("The link cannot be read: {error}."));
+                        }
                     };
-                }
-                let preparation = Box::new(Preparation::new(scenario, STEPS_MAX));
                 let loading = Loading::Preparing { preparation, text: text.into(), source, start };
                 self.lessons.loading = Some(loading);
                 self.lessons.problem = None;

@@ -4,6 +4,7 @@ use super::Controller;
 use crate::features::attacks::Campaign;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
+use raftbank_bank::base::Revision;
 use serde::{Deserialize, Serialize};
 
 /// The stored form of the run on screen.
@@ -17,9 +18,9 @@ pub(crate) enum SavedScreen {
     Payments(String),
     /// Compare's copy of the user's own bank, as JSON.
     OwnCopy(String),
-    /// A scenario's text, and the current step.
+    /// A scenario's text, the current step, and its engine revision, which releases up to 0.8.0 left out.
     #[serde(rename = "Story")]
-    Lesson(String, usize),
+    Lesson(String, usize, #[serde(default)] Option<Revision>),
     /// The tour's text, the current step, and the visitor's run in it as JSON.
     Tour(String, usize, String),
     /// The unsaved bank of an attack, which a reload throws away.
@@ -37,7 +38,7 @@ impl Controller {
                 let (text, step) = (player.text.to_string(), player.step_index());
                 match self.tour_bank() {
                     Some(run) => SavedScreen::Tour(text, step, run.to_json()),
-                    None => SavedScreen::Lesson(text, step),
+                    None => SavedScreen::Lesson(text, step, Some(player.prepared().revision())),
                 }
             }
             RunKind::Sandbox(_) => SavedScreen::Sandbox,

@@ -11,7 +11,7 @@ use crate::features::lesson::tour;
 use crate::model::selection::Selection;
 use crate::platform::address::Display;
 use raftbank_bank::base::Span;
-use raftbank_engine::scenario::library;
+use raftbank_engine::scenario::{TextOrigin, library};
 use raftbank_sim::sim::{Action, Run};
 use std::rc::Rc;
 
@@ -120,7 +120,12 @@ impl Controller {
             Ok(run) => Start::InBank(step, Box::new(run)),
             Err(_) => Start::At(step),
         };
-        self.open_scenario(text, library::find(library::TOUR).map(Source::Course), start);
+        self.open_scenario(
+            text,
+            TextOrigin::SharedUnnamed,
+            library::find(library::TOUR).map(Source::Course),
+            start,
+        );
     }
 
     /// Shows the forged copy of the chain, if a slide has just ended with one.

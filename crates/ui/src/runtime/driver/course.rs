@@ -5,7 +5,7 @@ use super::Runtime;
 use crate::runtime::controller::{Controller, Start};
 use crate::runtime::session::LoadTicket;
 use js_sys::Promise;
-use raftbank_engine::scenario::{Scenario, library};
+use raftbank_engine::scenario::{Scenario, TextOrigin, library};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
@@ -33,14 +33,20 @@ pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start, tic
 
 /// Opens a scenario from a link. If it is named like a lesson of the course, that is fetched first, to
 /// compare the two.
-pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticket: LoadTicket) {
+pub(super) async fn open_text(
+    runtime: &Runtime,
+    text: &str,
+    origin: TextOrigin,
+    start: Start,
+    ticket: LoadTicket,
+) {
     let original = Scenario::parse(text).ok().as_ref().and_then(Controller::possible_original);
     let course_text = match original {
         Some(entry) => fetch(entry.name).await,
         None => None,
     };
     if runtime.is_wanted(ticket) {
-        runtime.update(|controller| controller.open_copy(text, course_text, start));
+        runtime.update(|controller| controller.open_copy(text, origin, course_text, start));
     }
 }
 

@@ -10,14 +10,14 @@ use super::{Driver, Runtime, course};
 use crate::features::compare::OptionsError;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
-use crate::platform::{address, browser, compression};
+use crate::platform::{address, browser, compression, tools};
 use crate::runtime::controller::Start;
 use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{LoadTicket, OpenMode};
 use raftbank_bank::base::quote;
 use raftbank_engine::payment_file::is_payment_file;
-use raftbank_engine::scenario::{HandIn, Submission, SubmissionError};
-use raftbank_input::{self as input, Kind, Link, LinkOptions};
+use raftbank_engine::scenario::{HandIn, Submission, SubmissionError, TextOrigin};
+use raftbank_input::{self as input, InputError, Kind, Link, LinkOptions};
 use raftbank_nakamoto::{Example, Settings};
 use raftbank_sim::sim::run::link;
 use raftbank_text::sentence;
@@ -33,12 +33,40 @@ const FOREIGN_FILE: &str = "It is not a bank, a run, a lesson, a receipt or a li
 const HOMEWORK_FILE: &str =
     "It holds students’ links. Choose “Grade homework” in Learn, and drop it there.";
 
+const DECODING: &str = "The file is not in UTF-8, so its decoder is being loaded…";
+
+const NO_DECODER: &str = "It is not in UTF-8, and its decoder could not be loaded.";
+
 impl Runtime {
+    /// Opens a file. UTF-8 is text already. The decoder of any other encoding is in the tools' module,
+    /// which keeps its tables out of the first visit.
     pub(crate) fn open_file(&self, bytes: &[u8]) {
-        match input::decode(bytes) {
+        if bytes.len() > input::MAX_BYTES {
+            return report_open_error(self, sentence(&InputError::TooLong.to_string()));
+        }
+        if let Ok(text) = str::from_utf8(bytes) {
+            return self.open_text(text);
+        }
+        let Some(ticket) = self.with(|driver| driver.controller.begin_opening()) else { return };
+        self.update(|controller| controller.screen.notice = Some(DECODING.into()));
+        let (runtime, bytes) = (self.clone(), bytes.to_vec());
+        spawn_local(async move {
+            let module = tools::wait_for_module().await;
+            runtime.update(|controller| {
+                controller.screen.notice.take_if(|notice| &**notice == DECODING);
+            });
+            match module {
+                _ if !runtime.is_wanted(ticket) => {}
+                Ok(module) => runtime.open_text(&module.text(&bytes)),
+                Err(why) => report_open_error(&runtime, format!("{NO_DECODER} {why}")),
+            }
+        });
+    }
+
+    fn open_text(&self, text: &str) {
+        match input::document(text) {
             Ok(text) => self.send(Command::Import(text)),
-            // The grader also reads the legacy encoding in which Excel saves a form's export.
-            Err(_) if address::needs_grading(&String::from_utf8_lossy(bytes)) => {
+            Err(_) if address::needs_grading(text) => {
                 report_open_error(self, HOMEWORK_FILE.to_owned());
             }
             Err(error) => report_open_error(self, sentence(&error.to_string())),
@@ -88,7 +116,8 @@ async fn open_link(
         Link::Run(code) => match (compression::decompress(&code).await?, start) {
             _ if !runtime.is_wanted(ticket) => {}
             (text, start) if link::is_scenario(&text) => {
-                course::open_text(runtime, &text, start, ticket).await
+                let origin = TextOrigin::of_link(options.revision.as_deref())?;
+                course::open_text(runtime, &text, origin, start, ticket).await
             }
             (_, Start::Solution(..)) => return Err(SubmissionError::NoChallenge.into()),
             (text, _) => open_compared(runtime, &text, Origin::Link, compared),

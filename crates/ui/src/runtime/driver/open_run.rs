@@ -28,7 +28,9 @@ pub(crate) fn open_initial_run(runtime: &Runtime) {
     match (LinkTarget::of(&address), Destination::of(&address)) {
         // A reload resumes the lesson at the same step.
         (Some(LinkTarget::Lesson(_)), _) if resumes => reload::restore(runtime),
-        (Some(LinkTarget::Run(_)), _) if resumes && reload::has_saved_lesson() => {
+        (Some(LinkTarget::Run(_) | LinkTarget::Text(..)), _)
+            if resumes && reload::has_saved_lesson() =>
+        {
             reload::restore(runtime);
         }
         (Some(_), _) => {

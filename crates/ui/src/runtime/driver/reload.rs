@@ -121,7 +121,7 @@ pub(crate) fn restore(runtime: &Runtime) {
         SavedScreen::Tour(text, step, run) => {
             runtime.with(|driver| driver.controller.resume_tour(&text, step, &run));
         }
-        SavedScreen::Lesson(text, step) => {
+        SavedScreen::Lesson(text, step, revision) => {
             // A page of release 0.4.0 has left the name only in the address.
             let address = browser::address();
             let name = match (&lesson, LinkTarget::of(&address)) {
@@ -129,7 +129,7 @@ pub(crate) fn restore(runtime: &Runtime) {
                 (None, Some(LinkTarget::Lesson(name))) => name,
                 (None, _) => "",
             };
-            runtime.with(|driver| driver.controller.reopen_lesson(name, &text, step));
+            runtime.with(|driver| driver.controller.reopen_lesson(name, &text, revision, step));
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::platform::compression::CompressionError;
 use crate::platform::screen_size;
 use crate::platform::{browser, compression, crash_journal};
 use crate::runtime::session::SessionError;
-use raftbank_bank::base::Time;
+use raftbank_bank::base::{Revision, Time};
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::BranchId;
 use raftbank_sim::sim::run::Stamp;
@@ -204,7 +204,9 @@ impl Driver {
         let run = sharing.run_with_options();
         let options = sharing.options.clone();
         let player = self.controller.followed_lesson();
-        let lesson = player.map(|player| (LessonShare::of(player), player.text.clone()));
+        let lesson = player.map(|player| {
+            (LessonShare::of(player), player.text.clone(), player.prepared().revision())
+        });
 
         // A run that is open in Compare opens there again, with the same settings.
         let compared =
@@ -216,7 +218,9 @@ impl Driver {
         let runtime = runtime.clone();
         spawn_local(async move {
             let address = match lesson {
-                Some((lesson, text)) => lesson_address(&lesson, &text, &options).await,
+                Some((lesson, text, revision)) => {
+                    lesson_address(&lesson, &text, revision, &options).await
+                }
                 None => compression::compress(&run.to_json())
                     .await
                     .map(|code| page_with(LinkTarget::Run(&code)) + &compared),
@@ -305,11 +309,12 @@ impl Sharing {
 async fn lesson_address(
     lesson: &LessonShare,
     text: &str,
+    revision: Revision,
     options: &ShareOptions,
 ) -> Result<String, CompressionError> {
     let mut address = match lesson.name {
         Some(name) => page_with(LinkTarget::Lesson(name)),
-        None => page_with(LinkTarget::Run(&compression::compress(text).await?)),
+        None => page_with(LinkTarget::Text(&compression::compress(text).await?, revision)),
     };
     if let Some(solution) = lesson.linked_solution(options) {
         address += &format!("&solution={}", compression::compress(&solution.to_json()).await?);

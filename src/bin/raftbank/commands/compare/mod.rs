@@ -8,11 +8,11 @@ mod json;
 mod text;
 
 use crate::support::open_run::{Opened, Part, STEPS_PER_UPDATE, display_name, reopen};
+use crate::support::playable::Playable;
 use crate::support::terminal::{Progress, errln, outln};
 use crate::support::{playable, solution};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
-use raftbank::input::LinkOptions;
 use raftbank::nakamoto::{Comparison, Settings, SettingsError};
 use raftbank::sim::Config;
 use raftbank::sim::Simulation;
@@ -62,11 +62,12 @@ pub(super) fn main(arguments: &Arguments) -> ExitCode {
 
 fn compare(arguments: &Arguments) -> Result<ExitCode, Box<dyn Error>> {
     // Flags override the settings of a link, which override the defaults.
-    let (text, link) = playable::read(&arguments.file)?;
+    let playable = playable::read(&arguments.file)?;
+    let link = &playable.options;
     let [protocol, interval, confirmations] =
         [&link.compare, &link.interval, &link.confirmations].map(Option::as_deref);
     let of_link = Settings::default().with_text(protocol, interval, confirmations)?;
-    let run = open(arguments, &text, &link)?;
+    let run = open(arguments, &playable)?;
 
     let mut comparison = Comparison::new(&run, arguments.settings(of_link)?);
     let mut progress = Progress::start("comparing");
@@ -88,16 +89,12 @@ fn compare(arguments: &Arguments) -> Result<ExitCode, Box<dyn Error>> {
 }
 
 /// Replays the chosen run to its end.
-fn open(
-    arguments: &Arguments,
-    text: &str,
-    link: &LinkOptions,
-) -> Result<Simulation, Box<dyn Error>> {
+fn open(arguments: &Arguments, playable: &Playable) -> Result<Simulation, Box<dyn Error>> {
     // The link of a solved challenge holds only the student's actions, so grading them makes its
     // run.
-    let opened = match &link.solution {
-        Some(code) => Opened::stored(solution::grade(text, code)?.run, String::new()),
-        None => Opened::of(&arguments.file, text, Config::default())?,
+    let opened = match &playable.options.solution {
+        Some(code) => Opened::stored(solution::grade(&playable.text, code)?.run, String::new()),
+        None => Opened::of(&arguments.file, playable, Config::default())?,
     };
     if let Some(failure) = opened.failure {
         return Err(failure.into());

@@ -18,7 +18,7 @@ use crate::runtime::controller::{Controller, Start};
 use raftbank_bank::base::Span;
 use raftbank_engine::scenario::library::{self, LOSE_MONEY, TOUR};
 use raftbank_engine::scenario::{
-    Grading, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario,
+    Grading, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, TextOrigin,
     prepare_lesson_exactly,
 };
 
@@ -155,11 +155,11 @@ fn the_link_waits_for_a_name_which_is_remembered() {
 fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
     let browser = Browser::default();
     let mut controller = browser.open(Display::Page);
-    controller.begin_scenario(OWN, 0);
+    controller.begin_scenario(OWN, None, 0);
     controller.press(LessonCommand::Answer(0));
 
     let mut controller = browser.open(Display::Page);
-    controller.reopen_lesson("", OWN, 0);
+    controller.reopen_lesson("", OWN, None, 0);
     controller.take_steps(1);
     let source = LessonSource::Text(OWN.to_owned());
     let unsolved = LessonWork::new(source, &prepared(OWN), vec![Some(0)], None);
@@ -168,7 +168,7 @@ fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
 
     let mut controller = browser.open(Display::Page);
     assert!(controller.lessons.progress.has_homework());
-    controller.reopen_lesson("", OWN, 1);
+    controller.reopen_lesson("", OWN, None, 1);
     let lessons = controller.handed_in();
     assert!(lessons.len() == 1 && is_solved(OWN, &lessons[0]));
 }
@@ -177,7 +177,7 @@ fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
 fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
     let browser = Browser::default();
     let reworded = OWN.replace("predict \"", "predict \"Think. ");
-    for (text, option) in [(OWN, 1), (&reworded, 0)] {
+    for (text, option) in [(OWN, None, 1), (&reworded, 0)] {
         let mut controller = browser.open(Display::Page);
         controller.begin_scenario(text, 0);
         controller.press(LessonCommand::Answer(option));
@@ -190,13 +190,23 @@ fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
 fn a_lesson_is_the_courses_after_a_reload_or_as_a_copy_but_not_as_a_variant() {
     let terms = Source::Course(library::find(TERMS).unwrap());
     let mut controller = open();
-    controller.reopen_lesson(TERMS, text(TERMS), QUESTION);
+    controller.reopen_lesson(TERMS, text(TERMS), None, QUESTION);
     assert_eq!(*controller.player().source(), terms);
-    controller.open_copy(text(TERMS), Some(text(TERMS).to_owned()), Start::At(0));
+    controller.open_copy(
+        text(TERMS),
+        TextOrigin::SharedUnnamed,
+        Some(text(TERMS).to_owned()),
+        Start::At(0),
+    );
     assert_eq!(*controller.player().source(), terms);
 
     let variant = text(TERMS).replace("predict \"", "predict \"Quick: ");
-    controller.open_copy(&variant, Some(text(TERMS).to_owned()), Start::At(0));
+    controller.open_copy(
+        &variant,
+        TextOrigin::SharedUnnamed,
+        Some(text(TERMS).to_owned()),
+        Start::At(0),
+    );
     controller.take_steps(0);
     let sources: Vec<_> = controller.handed_in().into_iter().map(|work| work.lesson).collect();
     assert_eq!(sources, [LessonSource::Text(variant)]);

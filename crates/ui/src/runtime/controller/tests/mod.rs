@@ -11,6 +11,7 @@ mod homework;
 mod interruption;
 mod lessons;
 mod playback;
+mod revisions;
 mod settings;
 mod sidebar_style;
 mod sight;

@@ -127,8 +127,8 @@ impl Tab {
             Some(SavedScreen::Tour(text, step, run)) => {
                 self.controller.resume_tour(&text, step, &run)
             }
-            Some(SavedScreen::Lesson(text, step)) => {
-                self.controller.reopen_lesson(lesson, &text, step)
+            Some(SavedScreen::Lesson(text, step, revision)) => {
+                self.controller.reopen_lesson(lesson, &text, revision, step)
             }
             Some(SavedScreen::Sandbox) => self.controller.report_lost_sandbox(),
             None => {}

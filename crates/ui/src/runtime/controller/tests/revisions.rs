@@ -1,0 +1,46 @@
+//! Tests of the engine revision on which the page plays a text, and of a flood on an old one.
+
+use super::tab::{Tab, signed};
+use crate::model::command::Command;
+use crate::runtime::controller::Start;
+use raftbank_bank::base::Revision;
+use raftbank_engine::scenario::{TextOrigin, parse_action};
+
+fn notice(tab: &Tab) -> String {
+    tab.controller.screen.notice.as_deref().unwrap_or_default().to_owned()
+}
+
+#[test]
+fn a_lesson_keeps_the_revision_of_its_link_across_a_reload() {
+    let mut tab = Tab::open(signed(3), 1);
+    let text = "cluster servers=3 leader=S1\nstep \"Time passes.\"\nrun 1s";
+    tab.controller.open_copy(text, TextOrigin::Shared(Revision(6)), None, Start::At(0));
+    assert_eq!(tab.world().config().rules.revision, Revision(6));
+    tab.reload();
+    assert!(tab.controller.lesson().is_some());
+    assert_eq!(tab.world().config().rules.revision, Revision(6));
+}
+
+#[test]
+fn a_flood_pauses_the_run_and_is_named() {
+    let before_flood = "cluster servers=3 leader=S1 on=signatures off=pre-vote revision=7
+        lie S1 two-chains
+        disk S1 5s
+        Alice: transfer Bob 1 via S1
+        run 200ms
+        crash S2";
+    let mut tab = Tab::open(signed(3), 1);
+    tab.send(Command::Scenario(format!("{before_flood}\nnudge S3\nrun 2s").into()));
+    tab.controller.watch();
+    assert!(notice(&tab).contains("a flood of messages"), "{}", notice(&tab));
+
+    // The same flood, begun by hand at the end of the scenario.
+    tab.send(Command::Scenario(before_flood.into()));
+    tab.controller.play(true);
+    tab.controller.watch();
+    tab.send(Command::Act(parse_action("nudge S3").unwrap()));
+    tab.controller.play(true);
+    tab.controller.skip_ms(2000);
+    assert!(notice(&tab).starts_with("A flood of messages"), "{}", notice(&tab));
+    assert!(!tab.controller.is_playing());
+}
