@@ -1,7 +1,7 @@
 //! Fuzz targets: on any input, each parser must not panic and must read back what it prints. The
 //! fuzzer and the property tests share this file.
 
-use raftbank::audit::{Excerpt, Report};
+use raftbank::audit::{Evidence, Report};
 use raftbank::disk::journal::Mark;
 use raftbank::disk::layout::Key;
 use raftbank::input::{self, Kind, Link};
@@ -62,8 +62,8 @@ fn link(bytes: &[u8]) {
 }
 
 fn receipt(bytes: &[u8]) {
-    if let Ok(excerpt) = text(bytes).parse::<Excerpt>() {
-        let report = Report::of(&[Ok(excerpt.clone()), Ok(excerpt)]);
+    if let Ok(file) = Evidence::parse(&text(bytes)) {
+        let report = Report::of(&[Ok(file.clone()), Ok(file)]);
         assert!(report.conflicts.is_empty(), "a file does not contradict itself");
     }
 }

@@ -36,6 +36,15 @@ impl Evidence {
         format!("{}/{name}.json", self.0.path().display())
     }
 
+    /// Returns the file of a server's disk at the end of the run.
+    fn state(&self, server: &str) -> String {
+        let folder = self.0.path().join("state").display().to_string();
+        let scenario = self.0.path().join("run.txt").display().to_string();
+        let output = raftbank(&["run", &scenario, "--state", &folder]);
+        assert!(text(&output.stdout).contains("the stored state of"), "{output:?}");
+        format!("{folder}/{server}-state.json")
+    }
+
     fn edited(&self, name: &str, edit: impl Fn(&mut Value)) -> String {
         let mut json = serde_json::from_slice(&fs::read(self.file(name)).unwrap()).unwrap();
         edit(&mut json);
@@ -78,13 +87,87 @@ fn released_evidence_holds_and_proves_its_own_change_of_members() {
 }
 
 #[test]
-fn two_honest_runs_give_only_a_conditional_accusation() {
-    let runs = [("", PAYS), ("", PAYS_OTHER), ("identity=a1", PAYS_OTHER)];
-    let runs = runs.map(|(settings, actions)| Evidence::of(settings, actions).0);
-    let [one, same_keys, other_keys] = runs.each_ref().map(|run| run.file("Alice-1"));
-    assert!(audit(&[one.clone(), other_keys.clone()], 2).contains("2 different banks"));
-    // Neither another bank nor a bad file hides the contradiction.
-    let report = audit(&[other_keys, "Cargo.toml".into(), one, same_keys], 1);
+fn two_honest_runs_accuse_nobody() {
+    let both_pay = "Alice: transfer Bob 4\nBob: transfer Carol 1\nrun 3s\n";
+    let (one, _) = Evidence::of("", both_pay);
+    // Another amount, another setting that reorders the payments, and another leader.
+    for (settings, actions) in [
+        ("", both_pay.replace('4', "5")),
+        ("delay=40ms-90ms", both_pay.to_owned()),
+        ("", format!("crash S1\n{both_pay}")),
+    ] {
+        let (other, _) = Evidence::of(settings, &actions);
+        for chain in [other.file("S3"), other.state("S3")] {
+            let report = audit(&[one.file("Alice-1"), one.file("S3"), chain], 2);
+            assert!(report.contains("may come from two honest runs"), "{actions}: {report}");
+            assert!(!report.contains("lied"), "{report}");
+        }
+    }
+    let (other_keys, _) = Evidence::of("identity=a1", PAYS_OTHER);
+    let report = audit(&[one.file("Alice-1"), other_keys.file("Alice-1")], 2);
+    assert!(report.contains("2 different banks"), "{report}");
+}
+
+#[test]
+fn a_run_that_went_on_without_an_action_is_not_the_past_of_one_with_it() {
+    let crash = format!("{PAYS}crash S1\n");
+    let (waits, _) = Evidence::of("", &format!("{crash}run 3s"));
+    let (nudged, _) = Evidence::of("", &format!("{crash}nudge S2\nrun 3s"));
+    assert!(audit(&[waits.file("S3"), nudged.file("S3")], 2).contains("two honest runs"));
+
+    // A file from before they part agrees with each.
+    let (before, _) = Evidence::of("", PAYS);
+    for later in [waits, nudged] {
+        audit(&[before.file("Alice-1"), later.file("S3")], 0);
+    }
+}
+
+#[test]
+fn an_early_receipt_and_a_later_chain_prove_a_lie_among_the_files_of_other_runs() {
+    let lied_to = "run until quiet\nlie S3 forget-blocks\nisolate S2\n\
+        Alice: transfer Bob 4 via S1\nrun until Alice answered\n";
+    let lost = format!("{lied_to}crash S1\nheal\nrun until S2 commits 2 within 20s\n");
+    let [early, late] = [lied_to, &lost].map(|actions| {
+        let evidence = Evidence(TempDir::new().unwrap());
+        assert_eq!(evidence.run("servers=3", actions).status.code(), Some(1), "the lie does harm");
+        evidence
+    });
+    let (honest, _) = Evidence::of("servers=3", PAYS_OTHER);
+    let (other_keys, _) = Evidence::of("identity=a1", PAYS);
+    let others = [honest.file("S1"), other_keys.file("S1"), "Cargo.toml".to_owned()];
+    for chain in [late.file("S2"), late.state("S2")] {
+        for others in [&[][..], &others] {
+            let files = [&[early.file("Alice-1"), chain.clone()], others].concat();
+            let report = audit(&files, 1);
+            assert!(report.contains("\nS3 lied: it acknowledged block 2"), "{report}");
+            assert!(!report.contains("S1 lied") && !report.contains("Keys that"), "{report}");
+        }
+    }
+}
+
+#[test]
+fn one_file_convicts_by_itself() {
+    let (one, _) = Evidence::of("", PAYS);
+    let (other, _) = Evidence::of("", PAYS_OTHER);
+    let chain: Value = serde_json::from_slice(&fs::read(other.file("S1")).unwrap()).unwrap();
+    let both = one.edited("S1", |json| {
+        json["blocks"].as_array_mut().unwrap().extend(chain["blocks"].as_array().unwrap().clone());
+    });
+    assert!(audit(&[both], 1).contains("\nS1 lied"));
+}
+
+#[test]
+fn files_without_a_lineage_are_taken_for_one_run_only_among_themselves() {
+    let runs = [PAYS, PAYS_OTHER].map(|actions| Evidence::of("", actions).0);
+    let [one, other] = runs.each_ref().map(|run| {
+        run.edited("Alice-1", |json| {
+            json.as_object_mut().unwrap().remove("lineage").expect("a new file has one");
+            json["version"] = 1.into();
+        })
+    });
+    assert!(audit(&[one.clone(), runs[1].file("Alice-1")], 2).contains("two honest runs"));
+    audit(&[one.clone(), runs[0].file("S1")], 0);
+    let report = audit(&[one, other], 1);
     assert!(report.contains("Two runs of one seed look the same"), "{report}");
     assert!(report.contains("If these files come from one run, S1 lied"), "{report}");
 }
@@ -105,8 +188,8 @@ fn a_receipt_cannot_choose_its_voters() {
         audit(&[run.edited(name, |json| json["commit"] = Value::Null)], 2);
     }
     let newer = run.edited("Alice-1", |json| {
-        assert_eq!(json["version"], 1);
-        json["version"] = 2.into();
+        assert_eq!(json["version"], 2);
+        json["version"] = 3.into();
     });
     assert!(audit(&[newer], 2).contains("newer Raftbank"));
 }
@@ -150,7 +233,7 @@ fn a_folder_stands_for_its_json_files() {
     audit(&folder, 0);
     fs::create_dir(run.0.path().join("more")).unwrap();
     fs::copy(other.file("Alice-1"), run.0.path().join("more/RECEIPT.JSON")).unwrap();
-    assert!(audit(&folder, 1).contains("RECEIPT.JSON"));
+    assert!(audit(&folder, 2).contains("RECEIPT.JSON"));
 }
 
 #[test]

@@ -411,7 +411,7 @@ fn an_audit_names_who_lied() {
     let printed = text(&both.stdout);
     assert!(printed.contains("contradict each other"), "{printed}");
     assert!(
-        printed.contains("one run, S3 lied: it mined two different blocks 2 in term 1.\n"),
+        printed.contains("\nS3 lied: it mined two different blocks 2 in term 1.\n"),
         "{printed}"
     );
 

@@ -1,26 +1,23 @@
-//! The file format of receipts and exported chains: consecutive blocks with their signatures and
-//! certificates.
+//! Receipts and exported chains: consecutive blocks with their signatures and certificates.
 //!
 //! A *certificate* is a majority's signatures: votes prove an election, and acknowledgements
 //! (`answers`) prove a commit. A *pruned* chain starts at a snapshot instead of at genesis.
 
+use super::Evidence;
 use super::error::ExcerptError;
 use crate::bank::{Outcome, RequestId, Transaction};
-use crate::base::{Index, Membership, ServerId, json};
+use crate::base::{Index, Membership, ServerId};
 use crate::chain::{Block, founding};
 use crate::sign::{
     Answer, CommitCertificate, ElectionCertificate, Keyring, Signature, Text, Verifier,
 };
-use raftbank_input::{self as input, Kind};
+use raftbank_input::Kind;
 use serde::{Deserialize, Serialize};
 use std::str::FromStr;
 use std::sync::Arc;
 
 /// Number of terms whose election certificates a pruned chain keeps, about 35 kB.
 pub const ELECTIONS_KEPT: usize = 64;
-
-/// The format version of receipts and chains. A file without a version has this one.
-const VERSION: u32 = 1;
 
 /// A bank's public identity. The genesis block commits to the other fields by hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,7 +32,7 @@ pub struct Bank {
 
 /// A segment of a signed chain: either a receipt for one request, or a server's whole log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "ExcerptFile", into = "ExcerptFile")]
+#[serde(from = "Evidence", into = "Evidence")]
 pub struct Excerpt {
     pub bank: Arc<Bank>,
     /// The request, if this is a receipt.
@@ -52,60 +49,12 @@ pub struct Excerpt {
     pub commit: Option<Arc<CommitCertificate>>,
 }
 
-/// The serialized form of an [`Excerpt`], with a format version.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct ExcerptFile {
-    bank: Arc<Bank>,
-    version: Option<u32>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    request: Option<RequestId>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    members: Option<Membership>,
-    elections: Vec<Arc<ElectionCertificate>>,
-    blocks: Vec<Block>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    commit: Option<Arc<CommitCertificate>>,
-}
-
-impl From<Excerpt> for ExcerptFile {
-    fn from(Excerpt { bank, request, members, elections, blocks, commit }: Excerpt) -> Self {
-        Self { bank, version: Some(VERSION), request, members, elections, blocks, commit }
-    }
-}
-
-impl TryFrom<ExcerptFile> for Excerpt {
-    type Error = ParseError;
-
-    fn try_from(file: ExcerptFile) -> Result<Self, ParseError> {
-        let ExcerptFile { bank, version, request, members, elections, blocks, commit } = file;
-        check_version(version.unwrap_or(VERSION))?;
-        Ok(Self { bank, request, members, elections, blocks, commit })
-    }
-}
-
-#[derive(Debug, thiserror::Error)]
-#[doc(hidden)]
-pub enum ParseError {
-    #[error(
-        "it has format version {0}, and this Raftbank reads up to {VERSION}. Open it with a newer \
-         Raftbank"
-    )]
-    Newer(u32),
-    #[error("it is neither a receipt nor a chain: {0}")]
-    Malformed(#[from] serde_json::Error),
-}
-
-fn check_version(version: u32) -> Result<(), ParseError> {
-    if version > VERSION { Err(ParseError::Newer(version)) } else { Ok(()) }
-}
-
 /// Parses an excerpt from JSON.
 impl FromStr for Excerpt {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        Self::parse(text).map_err(|error| error.to_string())
+        Evidence::parse(text).map(Self::from).map_err(|error| error.to_string())
     }
 }
 
@@ -127,14 +76,6 @@ impl Bank {
 }
 
 impl Excerpt {
-    #[doc(hidden)]
-    pub fn parse(text: &str) -> Result<Self, ParseError> {
-        let text = input::json(text);
-        let version: Option<u32> = input::format_version(&text)?;
-        check_version(version.unwrap_or(VERSION))?;
-        Ok(json::parse(&text)?)
-    }
-
     /// Returns whether `text` looks like an excerpt rather than another kind of Raftbank file.
     pub fn is_one(text: &str) -> bool {
         Kind::of(text) == Kind::Excerpt

@@ -4,7 +4,7 @@
 use super::{Excerpt, Lie, Pair, Statements};
 use crate::base::{Endpoint, Map, ServerId};
 use crate::chain::Block;
-use crate::sign::{BlockId, Signature, Verifier};
+use crate::sign::{BlockId, Signature, Text};
 use std::collections::BTreeSet;
 
 /// A lie, and the signatures that prove it.
@@ -35,7 +35,7 @@ pub struct Findings {
     pub apart: Vec<[usize; 2]>,
 }
 
-/// Audits several excerpts together. Excerpts of a different bank than the first are rejected.
+/// Audits several excerpts of one run. Excerpts of a different bank than the first are rejected.
 ///
 /// Valid signatures count even in an excerpt that fails verification. An excerpt's
 /// [`members`](Excerpt::members) are trusted here, whereas a [`Report`](super::Report) requires
@@ -47,45 +47,71 @@ pub fn audit(excerpts: &[Excerpt]) -> Findings {
         }
         excerpt.verify().map(|block| block.map(Block::id))
     });
-    examine(&excerpts.iter().collect::<Vec<_>>(), committed.collect())
+    SignedStatements::of(&excerpts.iter().collect::<Vec<_>>()).examine(committed.collect())
 }
 
-/// Looks for lies and conflicts, given the committed block that each excerpt proves.
-pub(super) fn examine(
-    excerpts: &[&Excerpt],
-    committed: Vec<Result<Option<BlockId>, String>>,
-) -> Findings {
-    let mut findings = Findings { committed, ..Findings::default() };
-    let mut statements = Statements::default();
-    let of_bank =
-        || excerpts.iter().filter(|excerpt| excerpt.bank.genesis == excerpts[0].bank.genesis);
-    for block in of_bank().flat_map(|excerpt| &excerpt.blocks) {
-        statements.learn(block.hash(), block.height(), block.header().parent);
-    }
-    if let Some(verifier) = of_bank().find_map(|excerpt| excerpt.bank.verifier().ok()) {
-        findings.convictions = convictions(excerpts, &verifier, &mut statements);
-    }
-    compare(&mut findings, &statements);
-    findings
+/// The statements with valid signatures in several excerpts, and the blocks that they refer to.
+pub(super) struct SignedStatements {
+    by_excerpt: Vec<BTreeSet<(ServerId, Text, Signature)>>,
+    /// The parents of all blocks, without any statement. Hashes prove them in whatever run.
+    ancestry: Statements,
 }
 
-/// Finds the lies among the statements whose signatures are valid.
-fn convictions(
-    excerpts: &[&Excerpt],
-    verifier: &Verifier,
-    statements: &mut Statements,
-) -> Vec<Conviction> {
-    // Sorted, so that the reported lie does not depend on the order of the excerpts.
-    let signed: BTreeSet<_> = excerpts.iter().flat_map(|excerpt| excerpt.signed()).collect();
-    let mut convictions: Map<(ServerId, Pair), Conviction> = Map::new();
-    for (server, text, signature) in signed {
-        if verifier.verify(Endpoint::Server(server), &text, &signature)
-            && let Some(conviction) = statements.add_signed(server, text, signature)
-        {
-            convictions.entry((server, conviction.lie.pair)).or_insert(conviction);
+impl SignedStatements {
+    /// Verifies the signatures, with the keys of the first excerpt's bank.
+    pub(super) fn of(excerpts: &[&Excerpt]) -> Self {
+        let of_bank =
+            || excerpts.iter().filter(|excerpt| excerpt.bank.genesis == excerpts[0].bank.genesis);
+        let mut ancestry = Statements::default();
+        for block in of_bank().flat_map(|excerpt| &excerpt.blocks) {
+            ancestry.learn(block.hash(), block.height(), block.header().parent);
         }
+
+        // Most statements are in many excerpts, and each is verified once.
+        let verifier = of_bank().find_map(|excerpt| excerpt.bank.verifier().ok());
+        let mut valid: BTreeSet<_> = excerpts.iter().flat_map(|excerpt| excerpt.signed()).collect();
+        valid.retain(|(server, text, signature)| {
+            let signer = Endpoint::Server(*server);
+            verifier.as_ref().is_some_and(|verifier| verifier.verify(signer, text, signature))
+        });
+        let valid_in = |excerpt: &&Excerpt| {
+            excerpt.signed().into_iter().filter(|signed| valid.contains(signed)).collect()
+        };
+        Self { by_excerpt: excerpts.iter().map(valid_in).collect(), ancestry }
     }
-    convictions.into_values().collect()
+
+    /// Looks for lies and conflicts, given the committed block that each excerpt proves.
+    pub(super) fn examine(&self, committed: Vec<Result<Option<BlockId>, String>>) -> Findings {
+        let convictions = self.convictions(0..self.by_excerpt.len());
+        let mut findings = Findings { committed, convictions, ..Findings::default() };
+        compare(&mut findings, &self.ancestry);
+        findings
+    }
+
+    /// Finds the lies in the excerpts at these positions: for each liar, one of each kind.
+    pub(super) fn convictions(&self, excerpts: impl Iterator<Item = usize>) -> Vec<Conviction> {
+        // Sorted, so that the reported lie does not depend on the order of the excerpts.
+        let signed: BTreeSet<_> = excerpts.flat_map(|excerpt| &self.by_excerpt[excerpt]).collect();
+        let mut statements = self.ancestry.clone();
+        let mut convictions: Map<(ServerId, Pair), Conviction> = Map::new();
+        for &(server, text, signature) in signed {
+            if let Some(conviction) = statements.add_signed(server, text, signature) {
+                convictions.entry((server, conviction.lie.pair)).or_insert(conviction);
+            }
+        }
+        convictions.into_values().collect()
+    }
+
+    /// Returns the pairs of excerpts, as positions, that have the two statements of a conviction.
+    pub(super) fn holders(&self, Conviction { lie, signatures }: &Conviction) -> Vec<[usize; 2]> {
+        let [first, second] = [0, 1].map(|place| {
+            let signed = (lie.liar, lie.texts[place], signatures[place]);
+            let holds = |excerpt: &usize| self.by_excerpt[*excerpt].contains(&signed);
+            (0..self.by_excerpt.len()).filter(holds).collect::<Vec<_>>()
+        });
+        let pair = |one: usize, other: usize| [one.min(other), one.max(other)];
+        first.iter().flat_map(|one| second.iter().map(move |other| pair(*one, *other))).collect()
+    }
 }
 
 /// Checks for each pair of excerpts whether their committed blocks are on one chain.

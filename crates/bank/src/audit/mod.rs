@@ -65,9 +65,9 @@
 //!
 //! # Caveats
 //!
-//! - The argument covers one run. Keys are simulated, so a replay, or a branch from an earlier
-//!   moment of the run, signs with the same keys, and an honest server in two runs looks like a
-//!   liar. A file cannot prove which run it is from.
+//! - The argument covers one run. Keys are simulated, so a branch or a copy signs with the same
+//!   keys, and an honest server in two runs looks like a liar. So a file has a [`Lineage`], and a
+//!   [`Report`] counts a contradiction only within one run.
 //! - The audit detects lies, not censorship: nothing can prove that a server withheld a payment.
 //! - A server that loses data without noticing is convicted too. One that notices withholds its
 //!   vote until it is repaired, and is not convicted (`sim::repair`).
@@ -85,8 +85,10 @@
 //!   is the right bank.
 
 mod error;
+mod evidence;
 mod excerpt;
 mod findings;
+mod lineage;
 mod members;
 #[cfg(test)]
 mod model;
@@ -96,9 +98,9 @@ mod statements;
 mod tests;
 mod verify;
 
-#[doc(hidden)]
-pub use excerpt::ParseError;
+pub use evidence::{Evidence, ParseError};
 pub use excerpt::{Bank, ELECTIONS_KEPT, Excerpt};
 pub use findings::{Conflict, Conviction, Findings, audit};
+pub use lineage::Lineage;
 pub use report::{NoProof, Proof, Report};
 pub use statements::{Lie, Pair, Statements};

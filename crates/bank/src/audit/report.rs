@@ -1,16 +1,18 @@
-//! The audit of a set of files, which may be in any order and from different banks.
+//! The audit of a set of files, which may be in any order, and from different banks or runs.
 //!
 //! Each file is an [`Excerpt`] of a signed chain: a payment's receipt, or a server's exported log.
 //! The report says what each proves, whether their committed blocks conflict, and which servers
-//! signed contradictory statements (*convictions*).
+//! signed contradictory statements (*convictions*). A contradiction counts only between files of
+//! one run, which their [`Lineage`] tells.
 
-use super::findings::examine;
+use super::findings::SignedStatements;
 use super::members::{Basis, KnownMembers};
-use super::{Conflict, Conviction, Excerpt};
+use super::{Conflict, Conviction, Evidence, Excerpt, Lineage};
 use crate::base::verdict::Verdict;
 use crate::base::{Hash, Map};
 use crate::chain::Block;
 use crate::sign::BlockId;
+use std::collections::BTreeSet;
 
 /// The facts that one file proves.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,32 +50,32 @@ pub struct Report {
     pub files: Vec<Result<Proof, NoProof>>,
     /// The number of distinct banks. Files of different banks are not compared.
     pub banks: usize,
-    /// The lies found. They prove a liar only if all files come from one run, which no file can
-    /// prove; see [`Report::SHARED_KEYS`].
+    /// The lies found among the files of one run.
     pub convictions: Vec<Conviction>,
+    /// The conflicts between two files of one run.
     pub conflicts: Vec<Conflict>,
+    /// Whether a lie or a conflict is in files without a lineage, which were taken for one run's.
+    pub assumes_one_run: bool,
+    /// Pairs of files of one bank that contradict each other, but may come from two honest runs.
+    pub diverging: BTreeSet<[usize; 2]>,
     /// Pairs of files of one bank that cannot be compared, because the blocks between them are
     /// missing.
     pub apart: Vec<[usize; 2]>,
 }
 
 impl Report {
-    /// The caveat to show with every conviction that is based on files.
-    pub const SHARED_KEYS: &str = "Two runs of one seed look the same: the keys are simulated, and \
-        branches, replays, lessons and older banks share them.";
-
-    pub fn of(files: &[Result<Excerpt, NoProof>]) -> Self {
+    pub fn of(files: &[Result<Evidence, NoProof>]) -> Self {
         Self::trusting(files, 0)
     }
 
     /// Like [`Self::of`], but trusts the membership in the first `trusted` files, which are the
     /// caller's own chains.
     #[doc(hidden)]
-    pub fn trusting(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Self {
-        let mut banks: Map<Hash, Vec<(usize, &Excerpt)>> = Map::new();
+    pub fn trusting(files: &[Result<Evidence, NoProof>], trusted: usize) -> Self {
+        let mut banks: Map<Hash, Vec<(usize, &Evidence)>> = Map::new();
         for (position, file) in files.iter().enumerate() {
-            if let Ok(excerpt) = file {
-                banks.entry(excerpt.bank.genesis.hash()).or_default().push((position, excerpt));
+            if let Ok(file) = file {
+                banks.entry(file.excerpt.bank.genesis.hash()).or_default().push((position, file));
             }
         }
         let mut report = Self {
@@ -81,6 +83,8 @@ impl Report {
             banks: banks.len(),
             convictions: Vec::new(),
             conflicts: Vec::new(),
+            assumes_one_run: false,
+            diverging: BTreeSet::new(),
             apart: Vec::new(),
         };
         banks.into_values().for_each(|bank| report.compare(bank));
@@ -95,41 +99,98 @@ impl Report {
         }
         let is_proved = self.files.iter().all(Result::is_ok)
             && self.files.iter().flatten().any(|proof| proof.committed.is_some());
-        let is_one_chain = self.banks == 1 && self.apart.is_empty();
+        let is_one_chain = self.banks == 1 && self.diverging.is_empty() && self.apart.is_empty();
         if is_proved && is_one_chain { Verdict::Holds } else { Verdict::CannotTell }
+    }
+
+    /// Returns the limit of the verdict *broken*, or `None` for any other verdict.
+    pub fn caveat(&self) -> Option<&'static str> {
+        (self.verdict() == Verdict::Broken).then_some(if self.assumes_one_run {
+            "Two runs of one seed look the same: the keys are simulated, and branches, replays, \
+             lessons and older banks share them."
+        } else {
+            "The keys are simulated: whoever has the run can sign as anybody."
+        })
     }
 
     /// Adds the lies and conflicts among one bank's files, each given with its position in the
     /// input.
-    fn compare(&mut self, bank: Vec<(usize, &Excerpt)>) {
-        let (positions, excerpts): (Vec<usize>, Vec<&Excerpt>) = bank.into_iter().unzip();
+    fn compare(&mut self, bank: Vec<(usize, &Evidence)>) {
+        let (positions, files): (Vec<usize>, Vec<&Evidence>) = bank.into_iter().unzip();
+        let in_input = |pair: [usize; 2]| pair.map(|number| positions[number]);
+
+        // First look for contradictions in all files together, whatever their runs.
         let committed = |position: &usize| {
             Ok(self.files[*position].as_ref().ok().and_then(|proof| proof.committed))
         };
-        let findings = examine(&excerpts, positions.iter().map(committed).collect());
-        let in_input = |pair: [usize; 2]| pair.map(|number| positions[number]);
-        for Conflict { excerpts, blocks } in findings.conflicts {
-            self.conflicts.push(Conflict { excerpts: in_input(excerpts), blocks });
-        }
+        let excerpts: Vec<&Excerpt> = files.iter().map(|file| &file.excerpt).collect();
+        let signed = SignedStatements::of(&excerpts);
+        let findings = signed.examine(positions.iter().map(committed).collect());
         self.apart.extend(findings.apart.into_iter().map(in_input));
-        self.convictions.extend(findings.convictions);
+
+        // Those between two runs prove nothing.
+        let runs = runs(&files);
+        let is_one_run =
+            |pair: &[usize; 2]| runs.iter().any(|run| pair.iter().all(|file| run.contains(file)));
+        let has_no_lineage = |file: &usize| files[*file].lineage.is_unknown();
+        for Conflict { excerpts, blocks } in findings.conflicts {
+            if is_one_run(&excerpts) {
+                self.assumes_one_run |= excerpts.iter().any(has_no_lineage);
+                self.conflicts.push(Conflict { excerpts: in_input(excerpts), blocks });
+            } else {
+                self.diverging.insert(in_input(excerpts));
+            }
+        }
+        for conviction in &findings.convictions {
+            let holders = signed.holders(conviction);
+            if !holders.iter().any(is_one_run) {
+                self.diverging.extend(holders.into_iter().map(in_input));
+            }
+        }
+
+        // Such a contradiction may hide a real lie of the same kind, so each run is searched alone.
+        let mut convictions = Map::new();
+        for run in &runs {
+            for conviction in signed.convictions(run.iter().copied()) {
+                self.assumes_one_run |= run.iter().any(has_no_lineage);
+                convictions.entry((conviction.lie.liar, conviction.lie.pair)).or_insert(conviction);
+            }
+        }
+        self.convictions.extend(convictions.into_values());
     }
+}
+
+/// Groups files by run: for each lineage, the positions of the files whose history it continues. A
+/// file from before a branch is in the groups of both sides.
+fn runs(files: &[&Evidence]) -> Vec<BTreeSet<usize>> {
+    // Sorted, so that the reported lie does not depend on the order of the files.
+    let mut by_lineage: Map<&Lineage, Vec<usize>> = Map::new();
+    for (position, file) in files.iter().enumerate() {
+        by_lineage.entry(&file.lineage).or_default().push(position);
+    }
+    let run = |latest: &&Lineage| {
+        let continued = by_lineage.iter().filter(|(earlier, _)| latest.continues(earlier));
+        continued.flat_map(|(_, positions)| positions).copied().collect()
+    };
+    by_lineage.keys().map(run).collect()
 }
 
 /// Verifies the files in order of their first block, because earlier ones may prove the membership
 /// of later ones.
-fn prove_all(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Vec<Result<Proof, NoProof>> {
+fn prove_all(files: &[Result<Evidence, NoProof>], trusted: usize) -> Vec<Result<Proof, NoProof>> {
     let mut members = KnownMembers::default();
-    files[..trusted].iter().flatten().for_each(|chain| members.learn(chain, Basis::Chain));
+    for chain in files[..trusted].iter().flatten() {
+        members.learn(&chain.excerpt, Basis::Chain);
+    }
     let mut order: Vec<_> = files.iter().enumerate().collect();
     // Among files that start at the same index, those that claim changed members come last.
     order.sort_by_key(|(_, file)| {
-        let excerpt = file.as_ref().ok()?;
+        let excerpt = &file.as_ref().ok()?.excerpt;
         Some((excerpt.blocks.first().map(Block::height), excerpt.members.is_some()))
     });
     let proofs = order.into_iter().map(|(position, file)| {
-        let excerpt = file.as_ref().map_err(Clone::clone);
-        (position, excerpt.and_then(|excerpt| prove(excerpt, &mut members)))
+        let file = file.as_ref().map_err(Clone::clone);
+        (position, file.and_then(|file| prove(&file.excerpt, &mut members)))
     });
     proofs.collect::<Map<_, _>>().into_values().collect()
 }

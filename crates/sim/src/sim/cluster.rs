@@ -1,7 +1,7 @@
 //! The saved settings of a cluster, and the export of a server's disk as a file for auditing.
 
-use super::{Chaos, Config, Disks, LoadRate, World};
-use raftbank_bank::audit::Excerpt;
+use super::{Chaos, Config, Disks, LINEAGE_KEY, LoadRate, World};
+use raftbank_bank::audit::Evidence;
 use raftbank_bank::base::{Map, quote};
 use raftbank_bank::disk::layout::Key;
 use raftbank_bank::disk::{Disk, MemoryDisk, format, record};
@@ -33,7 +33,8 @@ impl Cluster {
     }
 }
 
-/// Formats a disk as one JSON object with a line per key, preceded by the cluster's record.
+/// Formats a disk as one JSON object with a line per key, preceded by the cluster's record and
+/// the world's lineage.
 ///
 /// A JSON value is written exactly as it is stored, so that its checksum can be verified. Any other
 /// value is written as a string.
@@ -45,14 +46,15 @@ pub fn disk_file(world: &World, disk: impl IntoIterator<Item = (String, String)>
         format!("  {}: {}", as_json(&key), if is_json { text } else { as_json(&text) })
     };
     let version = (format::KEY.to_owned(), format::VERSION.to_string());
-    let lines: Vec<String> = [cluster, version].into_iter().chain(disk).map(line).collect();
+    let lineage = world.lineage_text().map(|text| (LINEAGE_KEY.to_owned(), text));
+    let head = [cluster, version].into_iter().chain(lineage);
+    let lines: Vec<String> = head.chain(disk).map(line).collect();
     format!("{{\n{}\n}}\n", lines.join(",\n"))
 }
 
 /// Reads the chain, and everything that its server has signed, from a file that [`disk_file`]
-/// wrote. The result is an [`Excerpt`], the segment of a signed chain that an audit examines for
-/// lies.
-pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
+/// wrote.
+pub fn chain_of_file(text: &str) -> Result<Evidence, String> {
     // Turn the file back into a storage, with one text for each key.
     let lines: Map<String, Box<RawValue>> = serde_json::from_str(&input::json(text))
         .map_err(|error| format!("it is no receipt, chain or disk: {error}"))?;
@@ -84,7 +86,10 @@ pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
     let mut disks = world.nodes().map(|(_, node)| node.disk());
     let disk = disks.find(|disk| !disk.image().is_empty()).ok_or("it is empty")?;
     let chain = excerpt_of_disk(world.setup(), disk).map_err(|error| error.to_string())?;
-    chain.ok_or_else(|| "nobody signs in this bank: the rule 'signatures' is off".to_owned())
+    let excerpt = chain.ok_or("nobody signs in this bank: the rule 'signatures' is off")?;
+    let lineage = lines.get(LINEAGE_KEY).map(|text| serde_json::from_str(text.get())).transpose();
+    let lineage = lineage.map_err(|error| format!("'{LINEAGE_KEY}' cannot be read: {error}"))?;
+    Ok(Evidence { excerpt, lineage: lineage.unwrap_or_default() })
 }
 
 /// Recomputes a record's checksum for its current text. Indenting or sorting the file changes that

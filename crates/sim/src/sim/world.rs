@@ -11,6 +11,7 @@
 use super::Circumstances;
 use super::chaos::ChaosState;
 use super::disks::session;
+use super::lineage::digest_of_start;
 use super::load::Load;
 use super::network::{Flight, Network};
 use super::node::{Node, State};
@@ -19,10 +20,10 @@ use super::schedule::{Due, Entry, Schedule, Wake};
 use super::stamped::Stamped;
 use super::{Config, Disks};
 use crate::trace::{Event, EventId, MessageId, StopReason};
-use raftbank_bank::audit::Excerpt;
+use raftbank_bank::audit::{Excerpt, Lineage};
 use raftbank_bank::bank::{Request, RequestId};
 use raftbank_bank::base::random::{Rng, stream};
-use raftbank_bank::base::{Change, ClientId, Endpoint, Map, Membership, ServerId, Set, Time};
+use raftbank_bank::base::{Change, ClientId, Endpoint, Hash, Map, Membership, ServerId, Set, Time};
 use raftbank_bank::channel::Channel;
 use raftbank_bank::client::{Client, MAX_FINISHED, MAX_SEQ, Saved};
 use raftbank_bank::disk::layout::Key;
@@ -36,6 +37,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct World {
     pub(super) origin: Arc<Origin>,
+    /// The history of the disks that the world started from, if that is known.
+    pub(super) earlier_runs: Arc<Lineage>,
     pub(super) schedule: Schedule,
     pub(crate) nodes: Map<ServerId, Node>,
     pub(super) clients: Map<ClientId, ClientNode>,
@@ -67,6 +70,8 @@ pub(super) struct Origin {
     pub(super) config: Config,
     pub(super) setup: Arc<Setup>,
     pub(super) seed: u64,
+    /// The digest of the settings, the seed and the first disks, if the servers sign.
+    pub(super) digest: Option<Hash>,
 }
 
 /// Events and changes of stored data that the caller has not drained.
@@ -150,7 +155,9 @@ impl World {
         // Start without machines or clients. The network, load, chaos and crashes each get their
         // own random stream, so that the draws of one shift none of the others'.
         let setup = Arc::new(config.setup(seed));
+        let digest = setup.keys.is_some().then(|| digest_of_start(&config, seed, &disks));
         let mut world = Self {
+            earlier_runs: Arc::default(),
             schedule: Schedule::default(),
             nodes: Map::new(),
             clients: Map::new(),
@@ -164,7 +171,7 @@ impl World {
             circumstances: Arc::default(),
             last_event: EventId(0),
             outbox: Outbox::default(),
-            origin: Arc::new(Origin { config, setup, seed }),
+            origin: Arc::new(Origin { config, setup, seed, digest }),
         };
 
         // Note what only all disks together can tell, before each server gets its own.

@@ -4,7 +4,7 @@
 //! In a run with signatures, both are *excerpts*: signed evidence that blocks were committed.
 
 use crate::support::source;
-use raftbank::audit::Excerpt;
+use raftbank::audit::{Evidence, Excerpt};
 use raftbank::bank::Verdict;
 use raftbank::client::{MAX_FINISHED, Status};
 use raftbank::server::excerpt_of_disk;
@@ -46,8 +46,7 @@ pub(crate) fn write(world: &World, folder: &Path) -> Result<Vec<String>, Evidenc
         files.insert(path(format!("{}-{}", id.client, id.seq)), receipt.clone());
     }
 
-    // The whole folder is checked before anything is written: evidence of two runs could contradict
-    // itself, and accuse an honest server.
+    // The whole folder is checked before anything is written, so that it never mixes two runs.
     let io_error = |error| EvidenceError::Io(folder.to_owned(), error);
     fs::create_dir_all(folder).map_err(io_error)?;
     for entry in fs::read_dir(folder).map_err(io_error)? {
@@ -56,11 +55,12 @@ pub(crate) fn write(world: &World, folder: &Path) -> Result<Vec<String>, Evidenc
             return Err(EvidenceError::OtherRun(path));
         }
     }
-    for (path, excerpt) in &files {
-        let text = serde_json::to_string(excerpt).expect("an excerpt can be JSON");
-        fs::write(path, text).map_err(io_error)?;
-    }
     notes.insert(0, format!("{} files of evidence in {}", files.len(), folder.display()));
+    let lineage = world.lineage();
+    for (path, excerpt) in files {
+        let evidence = Evidence { excerpt, lineage: lineage.clone() };
+        fs::write(path, evidence.to_json()).map_err(io_error)?;
+    }
     Ok(notes)
 }
 

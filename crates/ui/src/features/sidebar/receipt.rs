@@ -6,7 +6,7 @@
 use super::{Footer, Signed, Title, Tone, lie};
 use crate::model::command::Command;
 use crate::text::typeset::typeset;
-use raftbank_bank::audit::{Conviction, Excerpt, NoProof, ParseError, Proof, Report};
+use raftbank_bank::audit::{Conviction, Evidence, Excerpt, NoProof, ParseError, Proof, Report};
 use raftbank_bank::bank::{Outcome, Refusal};
 use raftbank_bank::base::ServerId;
 use raftbank_bank::base::verdict::Verdict;
@@ -33,11 +33,14 @@ pub(crate) struct Receipt {
 enum Comparison {
     /// A server has committed its block.
     Agrees,
-    /// These servers' chains conflict with it. `conviction` proves that a server lied, if any does.
+    /// It is from this run, and these servers' chains conflict with it. `conviction` proves that a
+    /// server lied, if any does.
     Contradicted {
         by: Vec<ServerId>,
         conviction: Option<Box<Conviction>>,
     },
+    /// These servers' chains contradict it, but it may be from another run.
+    Diverges(Vec<ServerId>),
     /// The file cannot be read, or proves no commit.
     NoProof(NoProof),
     OtherBank,
@@ -73,11 +76,11 @@ pub(crate) fn report(world: &World, text: &str) -> Receipt {
     }
 }
 
-fn parse(text: &str) -> Result<Excerpt, NoProof> {
+fn parse(text: &str) -> Result<Evidence, NoProof> {
     if Kind::of(text) == Kind::Disk {
         return chain_of_file(text).map_err(NoProof::Unreadable);
     }
-    Excerpt::parse(text).map_err(|error| {
+    Evidence::parse(text).map_err(|error| {
         NoProof::Unreadable(match error {
             ParseError::Newer(_) => error.to_string(),
             ParseError::Malformed(_) => "it was altered, or a part of it is missing".to_owned(),
@@ -86,19 +89,21 @@ fn parse(text: &str) -> Result<Excerpt, NoProof> {
 }
 
 /// Audits a receipt together with this bank's chains. Returns what it proves, and how it compares.
-fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoProof> {
+fn check(world: &World, file: &Evidence) -> Result<(String, Comparison), NoProof> {
+    let receipt = &file.excerpt;
+    let lineage = world.lineage();
     // Each server contributes its chain, from its disk if it is down.
     let chains = world.nodes().filter_map(|(id, node)| {
         let chain = match node.server() {
             Some(server) => server.excerpt(),
             None => excerpt_of_disk(world.setup(), node.disk()).ok()?,
         };
-        Some((id, Ok(chain?)))
+        Some((id, Ok(Evidence { excerpt: chain?, lineage: lineage.clone() })))
     });
     let (servers, mut files): (Vec<ServerId>, Vec<_>) = chains.unzip();
     // The receipt goes after the bank's own chains, whose memberships the audit may trust.
     let position = files.len();
-    files.push(Ok(receipt.clone()));
+    files.push(Ok(file.clone()));
     let report = Report::trusting(&files, position);
     let proof = report.files[position].clone()?;
 
@@ -110,6 +115,8 @@ fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoPro
     // The receipt comes last, and pairs name the earlier file first.
     let conflicts = report.conflicts.iter().filter(|conflict| conflict.excerpts[1] == position);
     let by: Vec<ServerId> = conflicts.map(|conflict| servers[conflict.excerpts[0]]).collect();
+    let diverging = report.diverging.iter().filter(|pair| pair[1] == position);
+    let diverging: Vec<ServerId> = diverging.map(|pair| servers[pair[0]]).collect();
     let has_reached = |chain: &usize| {
         let committed = report.files[*chain].as_ref().ok().and_then(|proof| proof.committed);
         committed.is_some_and(|committed| committed.height >= block.height)
@@ -122,6 +129,8 @@ fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoPro
     } else if !by.is_empty() {
         let conviction = report.convictions.first().copied().map(Box::new);
         Comparison::Contradicted { by, conviction }
+    } else if !diverging.is_empty() {
+        Comparison::Diverges(diverging)
     } else if servers.is_empty() {
         Comparison::NoDisk
     } else if reached.is_empty() {
@@ -159,9 +168,12 @@ impl Comparison {
         match self {
             Self::Agrees => Verdict::Holds,
             Self::Contradicted { .. } => Verdict::Broken,
-            Self::NoProof(_) | Self::OtherBank | Self::NoDisk | Self::NotReached | Self::Pruned => {
-                Verdict::CannotTell
-            }
+            Self::Diverges(_)
+            | Self::NoProof(_)
+            | Self::OtherBank
+            | Self::NoDisk
+            | Self::NotReached
+            | Self::Pruned => Verdict::CannotTell,
         }
     }
 
@@ -169,14 +181,20 @@ impl Comparison {
         match self {
             Self::Agrees => "This bank agrees.".to_owned(),
             Self::Contradicted { by, conviction } => {
-                let liar = conviction.as_ref().map(|found| found.lie.liar);
-                let liar = liar.map_or("a server".to_owned(), |id| id.to_string());
-                format!(
-                    "The chain of {} contradicts it. Either it is from another run, or {liar} lied. \
-                     Two runs of one seed look the same.",
+                let contradiction = format!(
+                    "It is from this run, but the chain of {} contradicts it.",
                     list_or_nobody(by)
-                )
+                );
+                match conviction {
+                    Some(found) => format!("{contradiction} {} lied.", found.lie.liar),
+                    None => format!("{contradiction} The signatures do not show who lied."),
+                }
             }
+            Self::Diverges(by) => format!(
+                "The chain of {} differs, which proves no lie. The receipt may come from another run \
+                 with the same keys, such as a branch.",
+                list_or_nobody(by)
+            ),
             Self::NoProof(why) => sentence(&why.to_string()),
             Self::OtherBank => {
                 "It is from another bank, so this bank knows nothing about it.".to_owned()

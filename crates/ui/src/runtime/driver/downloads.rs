@@ -34,13 +34,12 @@ impl Driver {
                 let is_message = |event: &Event| event.what.envelope().is_some();
                 ("channel.log".to_owned(), log(self.controller.simulation(), is_message))
             }
-            Download::Persisted(id) => (format!("server_{id}_state.json"), self.disk_as_file(*id)),
+            Download::Persisted(id) => {
+                self.controller.session.run.store_lineage();
+                (format!("server_{id}_state.json"), self.disk_as_file(*id))
+            }
             Download::Receipt(id) => {
-                let mut receipts = self.controller.simulation().world().receipts(id.client);
-                let Some((_, receipt)) = receipts.find(|(request, _)| request == id) else {
-                    return;
-                };
-                let text = serde_json::to_string(receipt).expect("a receipt can be JSON");
+                let Some(text) = self.controller.session.run.save_receipt(*id) else { return };
                 (format!("receipt_{}_{}.json", id.client, id.seq), text)
             }
             Download::Diagram => {

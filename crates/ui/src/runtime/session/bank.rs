@@ -1,7 +1,7 @@
 //! Conversions between a running bank and the keys that store it.
 //!
-//! The keys are the settings, each server's disk, each client's record of its requests, and the
-//! bank's entry in the list of banks. An [`Image`] is a copy of all of them.
+//! The keys are the settings, each server's disk, each client's record of its requests, a signed
+//! bank's lineage, and the bank's entry in the list of banks. An [`Image`] is a copy of all of them.
 
 use super::archive::to_json;
 use super::run::OpenRun;
@@ -14,7 +14,8 @@ use raftbank_bank::disk::layout::{Key, server_prefix};
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk, format, record};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::{
-    Action, Chaos, Cluster, Config, Disks, LostSession, Mirror, Simulation, World, WorldError,
+    Action, Chaos, Cluster, Config, Disks, LINEAGE_KEY, LostSession, Mirror, Simulation, World,
+    WorldError,
 };
 
 /// The seed of a first visit. It gives every user the same first election, which docs and teachers
@@ -94,7 +95,9 @@ pub(super) fn open(image: Image, storage: Option<Storage>) -> Result<Option<Open
         WorldError::Unreadable { key, why } => OpenError::Unreadable { key, why },
         WorldError::Config(_) => unreadable(&error),
     })?;
-    let mut run = OpenRun::new(History::new(simulation));
+    // Without its lineage, the bank only cannot tell whether earlier receipts are its own.
+    let earlier = image.get(LINEAGE_KEY).and_then(|text| serde_json::from_str(text).ok());
+    let mut run = OpenRun::new(History::new(simulation.continuing(earlier.unwrap_or_default())));
     // Nobody can tell whether a bank without an entry was used.
     run.entry = stored_entry(&image).unwrap_or_else(|| Entry { is_used: true, ..Entry::default() });
     run.earlier_breaches = read_breaches(&image, run.branches.shown());
@@ -134,10 +137,13 @@ pub(super) fn with_entry(mut image: Image, entry: &Entry) -> Image {
 
 /// Returns all keys that store a world.
 pub(super) fn image(world: &World) -> Image {
-    image_with_disks(world, world.disks())
+    let mut image = image_with_disks(world, world.disks());
+    image.extend(world.lineage_text().map(|text| (LINEAGE_KEY.into(), text.into())));
+    image
 }
 
-/// Returns the keys that store a world's settings with these disks.
+/// Returns the keys that store a world's settings with these disks. They have no lineage, since the
+/// world has not led to them.
 pub(super) fn image_with_disks(world: &World, Disks { servers, clients }: Disks) -> Image {
     let mut image = Image::from(settings(world).map(|(key, value)| (key.into(), value.into())));
     for (server, disk) in servers {
@@ -160,6 +166,11 @@ pub(super) fn write_records(disk: &mut dyn Disk, world: &World) -> Result<(), Di
         }
     }
     Ok(())
+}
+
+/// Stores the history that has led to a world, whose disks the storage must hold.
+pub(super) fn write_lineage(disk: &mut dyn Disk, world: &World) -> Result<(), DiskError> {
+    world.lineage_text().map_or(Ok(()), |text| disk.write(LINEAGE_KEY, &text))
 }
 
 /// Stores a bank's lies and edits, unless the disk has them already.

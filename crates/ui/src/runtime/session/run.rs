@@ -13,6 +13,8 @@ use crate::features::timeline::auto_speed::{Demand, Pacer};
 use crate::features::timeline::lag::LagMeter;
 use crate::features::timeline::{SPEEDS, Speed};
 use crate::model::queries::breaches::Breaches;
+use raftbank_bank::audit::Evidence;
+use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_bank::chain::forge::Forgery;
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk};
@@ -134,6 +136,21 @@ impl OpenRun {
         // Without room for these, a later alarm says that it cannot tell the cause.
         let breaches = self.breaches();
         let _ = bank::write_breaches(self.mirror.storage_mut(), &breaches);
+    }
+
+    /// Returns the file of a receipt that a client holds at the moment that is shown.
+    pub(crate) fn save_receipt(&mut self, id: RequestId) -> Option<String> {
+        self.store_lineage();
+        let world = self.branches.shown().world();
+        let (_, receipt) = world.receipts(id.client).find(|(request, _)| *request == id)?;
+        Some(Evidence { excerpt: receipt.clone(), lineage: world.lineage() }.to_json())
+    }
+
+    /// Stores the live branch's lineage, so that after a reload the bank still continues the files
+    /// that were saved from it. A lineage changes with every step, so it is stored only for a file.
+    pub(crate) fn store_lineage(&mut self) {
+        // Without room for it, a later audit says that it cannot tell.
+        let _ = bank::write_lineage(&mut self.mirror.storage().clone(), self.live_world());
     }
 
     pub(super) fn write_entry(&mut self) -> Result<(), DiskError> {

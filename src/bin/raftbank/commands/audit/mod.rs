@@ -10,7 +10,7 @@ use crate::support::files;
 use crate::support::source;
 use crate::support::terminal::{self, errln};
 use clap::Args;
-use raftbank::audit::{Conviction, Excerpt, Lie, NoProof, Report};
+use raftbank::audit::{Conviction, Evidence, Excerpt, Lie, NoProof, Report};
 use raftbank::base::verdict::Verdict;
 use raftbank::sim::chain_of_file;
 use serde_json::json;
@@ -70,23 +70,28 @@ pub(super) fn main(arguments: &Arguments) -> ExitCode {
 
 /// Returns the name and the content of each file that an argument names. An argument that names none
 /// counts as one unreadable file, so that the verdict cannot pass over it.
-fn read_all(argument: &Path) -> Vec<(String, Result<Excerpt, NoProof>)> {
+fn read_all(argument: &Path) -> Vec<(String, Result<Evidence, NoProof>)> {
     match files::find(argument, Some("json")) {
         Ok(paths) => paths.iter().map(|path| (source::name(path), read(path))).collect(),
         Err(error) => vec![(source::name(argument), Err(NoProof::Unreadable(error.to_string())))],
     }
 }
 
-fn read(path: &Path) -> Result<Excerpt, NoProof> {
+fn read(path: &Path) -> Result<Evidence, NoProof> {
     let text = source::read_file(path).map_err(|error| NoProof::Unreadable(error.to_string()))?;
-    let parsed = if Excerpt::is_one(&text) { text.parse() } else { chain_of_file(&text) };
+    let parsed = if Excerpt::is_one(&text) {
+        Evidence::parse(&text).map_err(|error| error.to_string())
+    } else {
+        chain_of_file(&text)
+    };
     parsed.map_err(NoProof::Unreadable)
 }
 
-/// Words a lie with its condition. The keys are simulated, and two runs of one seed can share them,
-/// so an honest server may have signed one statement in each. `Report::SHARED_KEYS` is that caveat.
-fn accusation(lie: &Lie) -> String {
-    format!("If these files come from one run, {lie}")
+/// Words a lie. If the files do not say which run they are from, an honest server may have signed
+/// one statement in each of two runs, so the accusation is conditional.
+fn accusation(report: &Report, lie: &Lie) -> String {
+    let condition = if report.assumes_one_run { "If these files come from one run, " } else { "" };
+    format!("{condition}{lie}")
 }
 
 fn as_json(names: &[String], report: &Report) -> String {
@@ -106,19 +111,21 @@ fn as_json(names: &[String], report: &Report) -> String {
         let signed = lie.texts.iter().zip(signatures);
         let signed =
             signed.map(|(text, signature)| json!({ "text": text, "signature": signature }));
-        json!({ "liar": lie.liar, "text": accusation(lie), "signed": signed.collect::<Vec<_>>() })
+        json!({ "liar": lie.liar, "text": accusation(report, lie), "signed": signed.collect::<Vec<_>>() })
     });
     let verdict = report.verdict();
     json!({
         "ok": verdict == Verdict::Holds,
         "verdict": verdict,
         "summary": text::headline(report),
-        "caveat": (verdict == Verdict::Broken).then_some(Report::SHARED_KEYS),
+        "caveat": report.caveat(),
         "banks": report.banks,
         "files": files.collect::<Vec<_>>(),
         "conflicts": conflicts.collect::<Vec<_>>(),
         // These pairs of files may or may not agree, because the blocks between them are missing.
         "cannot_tell": report.apart.iter().map(pair).collect::<Vec<_>>(),
+        // These pairs contradict each other, but may come from two honest runs.
+        "diverging": report.diverging.iter().map(pair).collect::<Vec<_>>(),
         "lies": lies.collect::<Vec<_>>(),
     })
     .to_string()

@@ -26,6 +26,9 @@ pub(super) fn headline(report: &Report) -> String {
         _ if failed == 1 && all == 1 => "the file proves nothing".to_owned(),
         _ if failed > 0 => format!("nothing is proved by {failed} of the {all} files"),
         _ if report.banks > 1 => format!("the files are of {} different banks", report.banks),
+        _ if !report.diverging.is_empty() => {
+            "the files differ, but may come from two honest runs".to_owned()
+        }
         _ if !report.apart.is_empty() => {
             "each file is proved, but not all can be compared".to_owned()
         }
@@ -37,9 +40,7 @@ pub(super) fn headline(report: &Report) -> String {
 /// Formats the report. `names` has the name of each of its files, and `shows_all` lifts the limits.
 pub(super) fn render(names: &[String], report: &Report, shows_all: bool) -> String {
     let mut text = Text { lines: vec![headline(report)], shows_all };
-    if report.verdict() == Verdict::Broken {
-        text.lines.push(Report::SHARED_KEYS.to_owned());
-    }
+    text.lines.extend(report.caveat().map(str::to_owned));
 
     // First come the proved lies: statements that one key has signed, and that contradict each
     // other.
@@ -48,7 +49,7 @@ pub(super) fn render(names: &[String], report: &Report, shows_all: bool) -> Stri
     if signers.len() > 1 {
         text.lines.push(format!("Keys that signed a contradiction: {}.", signers.join(", ")));
     }
-    text.list(report.convictions.iter().map(conviction), 1);
+    text.list(report.convictions.iter().map(|proved| conviction(report, proved)), 1);
 
     // Then come the pairs of files that disagree, and those that cannot be compared.
     let conflict = |Conflict { excerpts, blocks: [first, second] }: &Conflict| {
@@ -58,6 +59,13 @@ pub(super) fn render(names: &[String], report: &Report, shows_all: bool) -> Stri
         )
     };
     text.list(report.conflicts.iter().map(conflict), 1);
+    let diverging = |places: &[usize; 2]| {
+        let [one, other] = places.map(|place| &names[place]);
+        format!(
+            "{one} and {other} differ, which proves no lie: they may come from two runs with the same keys, such as a bank and its branch."
+        )
+    };
+    text.list(report.diverging.iter().map(diverging), 1);
     let apart = |places: &[usize; 2]| {
         let [one, other] = places.map(|place| &names[place]);
         format!(
@@ -84,8 +92,8 @@ pub(super) fn render(names: &[String], report: &Report, shows_all: bool) -> Stri
     text.lines.join("\n")
 }
 
-fn conviction(Conviction { lie, signatures }: &Conviction) -> String {
-    let mut text = format!("{}.\n", accusation(lie));
+fn conviction(report: &Report, Conviction { lie, signatures }: &Conviction) -> String {
+    let mut text = format!("{}.\n", accusation(report, lie));
     for (statement, signature) in lie.texts.iter().zip(signatures) {
         text += &format!("  signed: {} {statement}\n          {signature}\n", lie.liar);
     }

@@ -7,6 +7,7 @@ use crate::features::run_kind::RunKind;
 use crate::platform::address::Display;
 use crate::testing::play_to_end;
 use expect_test::{Expect, expect};
+use raftbank_bank::audit::Evidence;
 use raftbank_bank::base::ClientId;
 use raftbank_engine::scenario::{Scenario, play_exactly};
 use raftbank_sim::sim::Simulation;
@@ -106,7 +107,7 @@ fn a_bank_agrees_only_with_what_it_has_committed() {
     for (settings, then, label, reason) in [
         ("", paid, "", "This bank agrees."),
         ("", &format!("{paid}crash S1\ncrash S2\ncrash S3"), "", "This bank agrees."),
-        ("", other, "", "Two runs of one seed look the same"),
+        ("", other, "Cannot tell.", "may come from another run"),
         ("", "run 1s", "Cannot tell.", "has not committed that block"),
         ("", &pruned, "Cannot tell.", "by a snapshot"),
         ("identity=1", other, "Cannot tell.", "another bank"),
@@ -132,7 +133,7 @@ fn changed_members_count_only_where_the_bank_confirms_them() {
 fn receipt_of(simulation: &Simulation, number: u8) -> String {
     let client = ClientId::new(number).expect("a client");
     let (_, receipt) = simulation.world().receipts(client).next().expect("it was paid");
-    serde_json::to_string(receipt).expect("it can be written")
+    Evidence { excerpt: receipt.clone(), lineage: simulation.world().lineage() }.to_json()
 }
 
 #[test]
@@ -144,7 +145,7 @@ fn a_receipt_is_compared_with_the_chains_of_this_bank() {
         &expect![[r#"
         A receipt
         Alice paid Bob 4. A majority has signed for block 3.
-        The chain of S2 contradicts it. Either it is from another run, or S3 lied. Two runs of one seed look the same.
+        It is from this run, but the chain of S2 contradicts it. S3 lied.
         [To S2] Bob pays Alice 9; Block: 2, term 1; Hash: 00022706; Signature: Dr6tdDx6…
         [To S1] Nobody pays; Block: 2, term 1; Hash: 00094b4d; Signature: mLFa_MTt…"#]],
     );

@@ -29,7 +29,7 @@ fn import_released(path: &str) -> (Site, Session) {
 }
 
 /// Opens a bank that signs, and returns its servers, the leader first.
-fn signed_bank() -> (Site, Session, [ServerId; 3]) {
+pub(super) fn signed_bank() -> (Site, Session, [ServerId; 3]) {
     let config = Config { rules: Rules::ALL_ON.with(Rule::Signatures), ..small_config() };
     let site = Site::new(bank::image(bank::create(config, 7, Identity(1)).unwrap().tip().world()));
     let mut session = site.open();
@@ -40,7 +40,7 @@ fn signed_bank() -> (Site, Session, [ServerId; 3]) {
 }
 
 /// Applies actions that are separated by `; `, and lets the bank settle.
-fn act(session: &mut Session, actions: &str) {
+pub(super) fn act(session: &mut Session, actions: &str) {
     for action in actions.split("; ") {
         session.act(parse_action(action).unwrap()).unwrap();
     }

@@ -4,6 +4,7 @@ mod banks;
 mod broken;
 pub(crate) mod browser;
 mod cleared;
+mod evidence;
 mod files;
 mod naming;
 mod navigation;
