@@ -5,8 +5,9 @@
 
 const PIECE_BYTES = 1 << 20;
 const PROGRESS_INTERVAL_MS = 150;
-// The share of the time that reading takes. Judging takes the rest.
-const READING = 0.8;
+// The shares of the time that reading and parsing take. Judging takes the rest.
+const READING = 0.2;
+const PARSING = 0.6;
 
 self.onmessage = async ({ data: { glue, module, files, wording } }) => {
   let failure = "The log reader could not be loaded. Check the connection, and load the newest version of this page.";
@@ -16,6 +17,12 @@ self.onmessage = async ({ data: { glue, module, files, wording } }) => {
     const job = new tools.Job(wording);
     const total = files.reduce((sum, file) => sum + file.size, 0);
     let [before, posted] = [0, performance.now()];
+    /** @param {number} progress */
+    const report = (progress) => {
+      if (performance.now() - posted <= PROGRESS_INTERVAL_MS) return;
+      posted = performance.now();
+      self.postMessage(progress);
+    };
     for (const file of files) {
       job.beginFile(file.name);
       for (let from = 0; from < file.size; from += PIECE_BYTES) {
@@ -23,12 +30,12 @@ self.onmessage = async ({ data: { glue, module, files, wording } }) => {
         const piece = new Uint8Array(await file.slice(from, from + PIECE_BYTES).arrayBuffer());
         failure = "The log reader stopped, perhaps for lack of memory. Try a shorter log.";
         if (!job.push(piece)) break;
-        if (performance.now() - posted > PROGRESS_INTERVAL_MS) {
-          posted = performance.now();
-          self.postMessage((READING * (before + from + piece.length)) / total);
-        }
+        report((READING * (before + from + piece.length)) / total);
       }
       before += file.size;
+    }
+    for (let parsed = job.advance(); parsed !== undefined; parsed = job.advance()) {
+      report(READING + PARSING * parsed);
     }
     const reply = job.finish();
     self.postMessage(reply, [reply.buffer]);

@@ -68,9 +68,15 @@ impl Job {
         }
     }
 
-    /// Parses the next chunk. Returns false if the rest of the file is not needed.
+    /// Takes the next chunk. Returns false if the rest of the file is not needed.
     pub fn push(&mut self, piece: &[u8]) -> bool {
         self.0.as_mut().is_ok_and(|files| files.push(piece))
+    }
+
+    /// Ends the input, and parses a small part of it. Returns the fraction that is parsed, or `None`
+    /// once all is.
+    pub fn advance(&mut self) -> Option<f64> {
+        self.0.as_mut().ok()?.advance()
     }
 
     /// Analyses the log and returns the encoded reply. A log without events is not a failure,

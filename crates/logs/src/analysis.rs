@@ -59,7 +59,8 @@ impl TestFailure {
         let (file, own) = log.locate(number)?;
         let lines = lines.split(',').filter_map(|line| line.parse::<u32>().ok());
         let lines = lines.filter(|line| stated.parse() == Ok(own) && (2..own).contains(line));
-        let proof = lines.map(|line| line + file.lines.start - 1).collect();
+        let kept = lines.filter_map(|line| (line - 1).checked_sub(file.lines_left_out));
+        let proof = kept.map(|offset| file.lines.start + offset).collect();
         Some(Self { test, text: text.to_owned(), proof })
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::context::{Context, Format, Servers};
 use crate::event::{Event, Server};
-use crate::read::{Shape, TimeZone, is_summary, plain_text, trim};
+use crate::read::{Shape, SizeLimit, TimeZone, is_summary, plain_text, trim};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -38,8 +38,10 @@ pub struct Log {
     pub faults: Vec<Fault>,
     /// The total number of malformed lines.
     pub fault_count: usize,
-    /// Whether reading stopped at a size limit before the end of the input.
+    /// Whether a part of the input was left out for its size.
     pub is_cut: bool,
+    #[serde(default)]
+    pub(crate) size_limit: Option<SizeLimit>,
     pub(crate) files: Vec<SourceFile>,
     pub(crate) contexts: Vec<Context>,
     pub(crate) formats: BTreeSet<Format>,
@@ -69,6 +71,12 @@ pub struct SourceFile {
     /// The file's lines, numbered from 1 across all files. [`Log::locate`] gives the number within
     /// the file.
     pub lines: Range<u32>,
+    /// The number of lines at the file's start that were left out for the log's size.
+    #[serde(default)]
+    pub lines_left_out: u32,
+    /// Whether the file was too long to read to its end.
+    #[serde(default)]
+    pub(crate) is_unfinished: bool,
 }
 
 /// The events of one cluster: a test, a TiKV region, or the whole log. Each run is checked
@@ -209,7 +217,7 @@ impl Log {
     /// Returns the file of a line, and the line's number in that file.
     pub fn locate(&self, line: u32) -> Option<(&SourceFile, u32)> {
         let file = self.files.get(self.files.partition_point(|file| file.lines.end <= line))?;
-        Some((file, line.checked_sub(file.lines.start)? + 1))
+        Some((file, file.lines_left_out.saturating_add(line.checked_sub(file.lines.start)? + 1)))
     }
 
     /// Returns the metadata for each of [`Self::events`].
@@ -301,6 +309,12 @@ impl Log {
     /// Says whose log this is, or else returns the first malformed line.
     fn why_unusable(&self) -> Option<Fault> {
         let whole = |why: String| Some(Fault { line: 1, why });
+        // The part that was left out may have events, so nothing follows about the format.
+        if let Some(headline) = self.size_headline() {
+            return whole(format!(
+                "{headline} No line of the rest was recognised as a Raft event."
+            ));
+        }
         if let Some(advice) = self.indented_json_advice() {
             return whole(advice);
         }
@@ -338,7 +352,7 @@ impl Log {
     pub(crate) fn place(&self, line: u32) -> String {
         match self.locate(line) {
             Some((file, line)) if self.files.len() > 1 => format!("{}:{line}", file.name),
-            _ => format!("line {line}"),
+            located => format!("line {}", located.map_or(line, |(_, line)| line)),
         }
     }
 
@@ -354,6 +368,7 @@ impl Log {
             faults: Vec::new(),
             fault_count: 0,
             is_cut: false,
+            size_limit: None,
             files: Vec::new(),
             contexts: Vec::new(),
             formats: BTreeSet::new(),

@@ -40,7 +40,7 @@ mod exports {
     }
 
     /// One analysis of a set of log files. The worker begins each file, pushes its bytes in pieces,
-    /// and gets the encoded result from `finish`.
+    /// has them parsed by `advance`, and gets the encoded result from `finish`.
     #[wasm_bindgen]
     pub struct Job(raftbank_log_worker::Job);
 
@@ -58,6 +58,10 @@ mod exports {
 
         pub fn push(&mut self, piece: &[u8]) -> bool {
             self.0.push(piece)
+        }
+
+        pub fn advance(&mut self) -> Option<f64> {
+            self.0.advance()
         }
 
         pub fn finish(self) -> Vec<u8> {

@@ -88,8 +88,15 @@ fn the_size_limit_counts_unpacked_bytes() {
     let mut packed = gzip(b"10 LEAD S1 term=4\n");
     packed.extend(gzip(&[b'x'; 1 << 20]).repeat(300));
     packed.extend(gzip(b"\n20 LEAD S2 term=4\n"));
-    let [json] = lines(&check(&[("a.gz", &packed)], &["--json"])).try_into().unwrap();
-    assert_eq!((&json["cut"], &json["events"]), (&json!(true), &json!(1)));
+    let files = [("a.gz", &packed[..]), ("b.log", b"15 LEAD S3 term=4\n")];
+    let [json] = lines(&check(&files, &["--json"])).try_into().unwrap();
+    assert_eq!((&json["cut"], &json["events"]), (&json!(true), &json!(2)));
+
+    // The large file has kept its end, and has left room for the small one after it.
+    let finding = &json["findings"][0];
+    assert_eq!(finding["text"], "S3 and S2 both led term 4.");
+    assert_eq!((&finding["file"], &finding["line"]), (&json!("a.gz"), &json!(3)));
+    assert_eq!(json["notices"][0], "The limit of 256 MB was hit: a.gz was read from line 3.");
 }
 
 #[test]

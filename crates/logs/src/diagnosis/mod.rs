@@ -215,7 +215,9 @@ pub(crate) fn of_runs(report: &Report) -> (Vec<Diagnosis>, Vec<UnexplainedError>
     let error_count: usize = errors.kinds.iter().map(|error| error.count).sum();
     for ((diagnosis, headline), run) in diagnoses.iter_mut().zip(headlines).zip(runs) {
         let error_count = if run.test.is_none() { error_count } else { 0 };
-        diagnosis.headline = run_context::capitalize_anonymous(headline.text(error_count));
+        let text = run_context::capitalize_anonymous(headline.text(error_count));
+        diagnosis.headline =
+            Vec::from_iter(log.size_headline().into_iter().chain([text])).join(" ");
         if error_count > 0 && diagnosis.health == Health::Steady {
             diagnosis.health =
                 if errors.are_overcome { Health::Recovered } else { Health::Unknown };

@@ -51,19 +51,35 @@ impl FileSet {
         Self { reader, current: None, notices: Vec::new(), has_binary: false }
     }
 
+    /// Creates a set with lower size limits.
+    #[cfg(test)]
+    pub(crate) fn with_room(room: super::Size) -> Self {
+        let mut set = Self::new(&Options::default());
+        set.reader.tails = super::Tails::with_room(room);
+        set
+    }
+
     /// Starts a new file, to which the following chunks belong.
     pub fn begin_file(&mut self, name: &str) {
         self.end_file();
         self.current = Some((name.to_owned(), Packing::Unknown(Vec::new())));
     }
 
-    /// Parses the next chunk. Returns false if the rest of the file is not needed, because it is
-    /// unusable or the size limit is reached.
+    /// Takes the next chunk. Returns false if the rest of the file is not needed, because it is
+    /// unusable or seems to have no end.
     pub fn push(&mut self, piece: &[u8]) -> bool {
         let unnamed = || (String::new(), Packing::Unknown(Vec::new()));
         let (_, packing) = self.current.get_or_insert_with(unnamed);
         packing.push(piece, &mut self.reader);
-        !self.reader.is_cut && !matches!(packing, Packing::Damaged | Packing::Binary)
+        !self.reader.has_given_up() && !matches!(packing, Packing::Damaged | Packing::Binary)
+    }
+
+    /// Ends the input, and parses a small part of it. Returns the fraction that is parsed, or `None`
+    /// once all is. A caller that shows no progress can leave it all to [`Self::finish`].
+    pub fn advance(&mut self) -> Option<f64> {
+        self.end_file();
+        let reader = &mut self.reader;
+        reader.parse_more().then(|| reader.parser.text.len() as f64 / reader.bytes().max(1) as f64)
     }
 
     /// Finishes reading and returns the log. A log without events may still have test verdicts and
@@ -80,7 +96,7 @@ impl FileSet {
     fn end_file(&mut self) {
         let Some((name, packing)) = self.current.take() else { return };
         // A file that the size limit cut short does not count as damaged.
-        let is_whole = packing.finish(&mut self.reader) || self.reader.is_cut;
+        let is_whole = packing.finish(&mut self.reader) || self.reader.has_given_up();
         let is_text = self.reader.end_file(name.clone()).is_ok();
         self.has_binary |= !is_text || !is_whole;
         if !is_text {
@@ -113,7 +129,7 @@ impl Packing {
                     if reader.push(&std::mem::take(decoder.get_mut())).is_err() {
                         return *self = Self::Binary;
                     }
-                    if !is_valid || reader.is_cut {
+                    if !is_valid || reader.has_given_up() {
                         return *self = Self::Damaged;
                     }
                 }

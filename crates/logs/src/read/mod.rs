@@ -1,9 +1,10 @@
 //! The first stage of the log reader: decodes bytes into lines, and parses each line into events in
 //! file order.
 //!
-//! `Reader` splits the bytes into lines. `envelope` strips what a log collector has put around
-//! each, and `time` finds its timestamp. `records` passes the line to the formats, and collects the
-//! events that they write to an `output`. `stream` holds the little state that spans lines.
+//! `Reader` decodes the bytes, `tails` keeps as much of each file as the limits allow, and `parser`
+//! splits that into lines. `envelope` strips what a log collector has put around each, and `time`
+//! finds its timestamp. `records` passes the line to the formats, and collects the events that they
+//! write to an `output`. `stream` holds the little state that spans lines.
 
 pub(crate) mod directory;
 pub(crate) mod envelope;
@@ -13,10 +14,12 @@ mod limits;
 pub(crate) mod line;
 pub(crate) mod names;
 pub(crate) mod output;
+mod parser;
 pub(crate) mod quotes;
 mod records;
 mod rotation;
 mod stream;
+mod tails;
 pub(crate) mod tester;
 pub(crate) mod time;
 mod unread;
@@ -25,19 +28,27 @@ mod zone;
 
 pub(crate) use envelope::plain_text;
 pub use files::{FileSet, Options};
+pub(crate) use limits::SizeLimit;
 pub(crate) use records::Records;
+#[cfg(test)]
+pub(crate) use tails::Size;
 pub use unread::Shape;
 pub(crate) use unread::is_summary;
 pub use zone::TimeZone;
 
 use crate::assemble;
 use crate::format::{Mappings, Words};
-use crate::log::{Log, SourceFile, Unusable};
-use limits::Limit;
+use crate::log::{Log, Unusable};
+use parser::Parser;
 use raftbank_input::Decoder;
+use tails::{Tail, Tails};
 
-/// The maximum number of bytes read from a log, after decompression and over all its files.
+/// The maximum number of bytes kept of a log, after decompression and over all its files. Beyond
+/// that, each large file keeps its end.
 pub const MAX_BYTES: usize = 256 << 20;
+
+/// The most bytes that are read in search of a file's end, since a pipe may have none.
+const MAX_FILE_BYTES: u64 = 4 << 30;
 
 /// The maximum number of malformed lines kept in [`Log::faults`].
 pub const FAULTS_KEPT: usize = 100;
@@ -50,24 +61,32 @@ pub(crate) const MAX_LINE_BYTES: usize = 1 << 20;
 /// The number of bytes at the start of a file that decide whether it is text.
 const HEAD_BYTES: usize = 1024;
 
-/// An incremental log parser. It accepts chunks of any size, in time proportional to each chunk.
-/// [`FileSet`] does the same for several files, which may be compressed.
+/// A log parser that accepts chunks of any size. [`FileSet`] does the same for several files, which
+/// may be compressed.
+///
+/// It only collects text until the input ends, since only then is it known which part fits.
 #[derive(Debug, Default)]
 pub struct Reader {
     decoder: Decoder,
-    /// The number of bytes pushed, before decoding.
-    pushed: usize,
-    text: Vec<u8>,
-    /// The byte offset at which each parsed line begins.
-    lines: Vec<u32>,
-    /// Offsets into `text`: the start of the current file, the start of its next line, and the end
-    /// of the part already searched for a line feed.
-    file_start: usize,
-    line_start: usize,
-    searched: usize,
-    files: Vec<SourceFile>,
-    records: Records,
-    is_cut: bool,
+    /// The number of bytes pushed for the current file, before decoding.
+    pushed: u64,
+    start: Start,
+    tails: Tails,
+    parser: Parser,
+}
+
+/// What is known of the current file from its first bytes.
+#[derive(Clone, Debug)]
+enum Start {
+    /// They are too few to tell whether the file is text.
+    Undecided(Vec<u8>),
+    Text,
+}
+
+impl Default for Start {
+    fn default() -> Self {
+        Self::Undecided(Vec::new())
+    }
 }
 
 impl Reader {
@@ -83,27 +102,33 @@ impl Reader {
     }
 
     fn with_mappings(mappings: Mappings) -> Self {
-        Self { records: Records::new(mappings), ..Self::default() }
+        Self { parser: Parser::new(mappings), ..Self::default() }
     }
 
-    /// Parses the next chunk.
+    /// Takes the next chunk.
     ///
     /// # Errors
     /// If the input is not text.
     pub fn push(&mut self, piece: &[u8]) -> Result<(), Unusable> {
-        if self.is_cut {
-            return Ok(());
-        }
-        let taken = piece.len().min(MAX_BYTES - self.pushed);
-        self.pushed += taken;
-        self.is_cut = taken < piece.len();
         // Small steps keep the decoder's copy small.
-        piece[..taken].chunks(MAX_LINE_BYTES).try_for_each(|step| self.decode(step, false))
+        for step in piece.chunks(MAX_LINE_BYTES) {
+            self.pushed += step.len() as u64;
+            if !self.has_given_up() {
+                self.decode(step, false)?;
+            }
+        }
+        Ok(())
     }
 
-    /// Returns the number of bytes read so far.
+    /// Whether the current file is too long to look for its end.
+    fn has_given_up(&self) -> bool {
+        self.pushed > MAX_FILE_BYTES
+    }
+
+    /// Returns the number of bytes kept so far.
     pub fn bytes(&self) -> usize {
-        self.text.len()
+        let undecided = if let Start::Undecided(head) = &self.start { head.len() } else { 0 };
+        undecided + self.tails.bytes() + self.parser.text.len()
     }
 
     /// Finishes reading and returns the log.
@@ -116,107 +141,70 @@ impl Reader {
         log.unusable().map_or(Ok(log), Err)
     }
 
-    /// Appends a chunk to the text, and parses the lines that it completes.
+    /// Appends a chunk to the current file.
     fn decode(&mut self, piece: &[u8], is_last: bool) -> Result<(), Unusable> {
         let piece = self.decoder.decode(piece, is_last).into_bytes();
-        let room = MAX_BYTES - self.text.len();
-        self.is_cut |= piece.len() > room;
-        self.text.extend_from_slice(&piece[..piece.len().min(room)]);
+        let Start::Undecided(head) = &mut self.start else {
+            self.tails.push(&piece);
+            return Ok(());
+        };
 
-        // Parse nothing until there are enough bytes to tell whether the file is text.
-        if self.searched == self.file_start {
-            let head = &self.text[self.file_start..];
-            if is_binary(&head[..head.len().min(HEAD_BYTES)]) {
-                return Err(Unusable::Binary);
-            }
-            if head.len() < HEAD_BYTES && !is_last {
-                return Ok(());
-            }
+        // A file takes no room from the others until it is known to be text.
+        head.extend_from_slice(&piece);
+        if is_binary(&head[..head.len().min(HEAD_BYTES)]) {
+            return Err(Unusable::Binary);
         }
-        while let Some(length) = memchr::memchr(b'\n', &self.text[self.searched..]) {
-            if self.lines.len() == MAX_LINES {
-                self.is_cut = true;
-                break;
-            }
-            self.searched += length + 1;
-            self.parse_line(self.searched);
+        if head.len() >= HEAD_BYTES || is_last {
+            self.tails.begin_file();
+            self.tails.push(head);
+            self.start = Start::Text;
         }
-        self.searched = self.text.len();
         Ok(())
     }
 
-    /// Parses the rest of the current file. A file that is not text is discarded.
+    /// Ends the current file. A file that is not text is discarded.
     fn end_file(&mut self, name: String) -> Result<(), Unusable> {
         let result = self.decode(&[], true);
-        if self.is_cut || result.is_err() {
-            // The last line is incomplete.
-            self.text.truncate(self.line_start);
-        } else if self.line_start < self.text.len() {
-            self.parse_line(self.text.len());
-        }
         if result.is_ok() {
-            let first_line = self.files.last().map_or(1, |file| file.lines.end);
-            self.files.push(SourceFile { name, lines: first_line..self.lines.len() as u32 + 1 });
-            self.records.end_file();
+            let is_unfinished = self.has_given_up();
+            let file = self.tails.last();
+            file.name = name;
+            file.is_unfinished = is_unfinished;
         }
         self.decoder = Decoder::default();
-        self.file_start = self.text.len();
-        self.searched = self.text.len();
+        self.pushed = 0;
+        self.start = Start::default();
         result
     }
 
-    fn parse_line(&mut self, end: usize) {
-        let start = std::mem::replace(&mut self.line_start, end);
-        self.lines.push(start as u32);
-        let bytes = trim(&self.text[start..end]);
-        if bytes.len() > MAX_LINE_BYTES {
-            self.records.skipped += 1;
-            self.records.limits.add(Limit::LineBytes, self.lines.len() as u32);
-        } else if !bytes.is_empty() {
-            // Validating UTF-8 is faster than the lossy conversion.
-            let text =
-                str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Into::into);
-            self.records.parse(self.lines.len() as u32, &text);
+    /// Parses the next part of the files, which must all have ended. Returns false if none is left.
+    fn parse_more(&mut self) -> bool {
+        // A text that grows by doubling could take twice its room.
+        self.parser.text.reserve_exact(self.tails.bytes());
+        if let Some(text) = self.tails.take_text() {
+            self.parser.push(&text);
+            return true;
         }
-    }
-
-    /// Parses the text again, with the rotated files of one server joined, since a rotation may
-    /// come between any two lines. Each of `logs` lists one server's files, oldest first.
-    fn read_again(self, logs: &[Vec<usize>]) -> Self {
-        let mut reader = Self::with_mappings(self.records.into_mappings());
-        let start = |line: u32| {
-            self.lines.get(line as usize - 1).map_or(self.text.len(), |offset| *offset as usize)
+        let Some(Tail { name, lines_left_out, is_unfinished, .. }) = self.tails.take_file() else {
+            return false;
         };
-        for log in logs {
-            for SourceFile { name, lines } in log.iter().map(|file| &self.files[*file]) {
-                let first_line = reader.lines.len() as u32 + 1;
-                for line in lines.clone() {
-                    reader.text.extend_from_slice(&self.text[start(line)..start(line + 1)]);
-                    reader.parse_line(reader.text.len());
-                }
-                let lines = first_line..reader.lines.len() as u32 + 1;
-                reader.files.push(SourceFile { name: name.clone(), lines });
-            }
-            log.iter().for_each(|_| reader.records.end_file());
-        }
-        Self { is_cut: self.is_cut, ..reader }
+        self.parser.end_file(name, lines_left_out, is_unfinished);
+        true
     }
 
     /// Assembles the log, even if it has no events.
     fn into_log(mut self, notices: Vec<String>) -> Result<Log, Unusable> {
-        if trim(&self.text).is_empty() && !self.is_cut {
+        while self.parse_more() {}
+        let Parser { text, lines, files, mut records, .. } = self.parser.join_rotated_files();
+        let is_unfinished = files.iter().any(|file| file.is_unfinished);
+        let size_limit = self.tails.limit.or(is_unfinished.then_some(SizeLimit::Bytes));
+        let is_cut = size_limit.is_some();
+        if trim(&text).is_empty() && !is_cut {
             return Err(Unusable::Empty);
         }
-        if let Some(logs) = rotation::join(&self.files, &self.records) {
-            self = self.read_again(&logs);
-        }
-        if self.is_cut {
-            let limit = if self.lines.len() >= MAX_LINES { Limit::Lines } else { Limit::Bytes };
-            self.records.limits.add(limit, self.lines.len().max(1) as u32);
-        }
-        self.records.finish();
-        let Self { text, lines, files, is_cut, records, .. } = self;
-        Ok(assemble::log(Log { text, lines, files, is_cut, notices, ..Log::empty() }, records))
+        records.finish();
+        let log = Log { text, lines, files, is_cut, size_limit, notices, ..Log::empty() };
+        Ok(assemble::log(log, records))
     }
 }
 

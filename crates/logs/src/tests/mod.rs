@@ -6,6 +6,7 @@ mod go_test;
 mod harness;
 mod limits;
 mod quotes;
+mod shares;
 mod students;
 
 use super::*;

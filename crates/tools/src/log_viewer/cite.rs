@@ -42,7 +42,7 @@ pub(crate) fn location(log: &Log, line: u32) -> String {
     let is_named = |name: &str| log.files().len() > 1 || (1..=NAME_MAX).contains(&name.len());
     match log.locate(line) {
         Some((file, number)) if is_named(&file.name) => format!("{}:{number}", file.name),
-        _ => format!("line {line}"),
+        located => format!("line {}", located.map_or(line, |(_, line)| line)),
     }
 }
 

@@ -2,12 +2,15 @@
 
 use crate::support::files::{self, FindError};
 use crate::support::source::{self, SourceError};
-use raftbank::logs::{FileSet, Log, MAX_BYTES, Options, Pattern, PatternError, Unusable};
+use raftbank::logs::{FileSet, Log, Options, Pattern, PatternError, Unusable};
 use serde_json::json;
 use std::io::{self, Read};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 const PIECE_BYTES: usize = 1 << 20;
+
+/// The most bytes that are served to the page. It gets whole files, and keeps their ends itself.
+const SERVED_BYTES_MAX: u64 = 2 << 30;
 
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Error {
@@ -19,6 +22,8 @@ pub(super) enum Error {
     Pattern(PathBuf, PatternError),
     #[error("{0}: {1}")]
     Unusable(String, Unusable),
+    #[error("--open takes up to {} GB of logs. Drop the files on the page instead", SERVED_BYTES_MAX >> 30)]
+    TooLargeToServe,
 }
 
 impl Error {
@@ -86,13 +91,13 @@ impl Inputs {
         let patterns: Vec<_> = options.patterns.iter().map(Pattern::to_string).collect();
         let index = json!({ "files": self.names(), "words": options.words, "patterns": patterns });
         let mut files = vec![("index.json".to_owned(), index.to_string().into_bytes())];
-        // One extra byte tells the page that the log was truncated.
-        let mut room = MAX_BYTES + 1;
+        let mut room = SERVED_BYTES_MAX;
         for (number, path) in self.0.iter().enumerate() {
             let mut content = Vec::new();
             let read = source::open(path)
-                .and_then(|file| Ok(file.take(room as u64).read_to_end(&mut content)?));
-            room -= read.map_err(|error| Error::Read(path.clone(), error))?;
+                .and_then(|file| Ok(file.take(room + 1).read_to_end(&mut content)?));
+            let length = read.map_err(|error| Error::Read(path.clone(), error))?;
+            room = room.checked_sub(length as u64).ok_or(Error::TooLargeToServe)?;
             files.push((number.to_string(), content));
         }
         Ok(files)

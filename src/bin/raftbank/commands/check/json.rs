@@ -39,7 +39,7 @@ pub(super) fn render(analysis: &Analysis) -> String {
             json!({ "name": test.name, "passed": test.passed, "lines": list(&test.lines, |line| quote(log, *line)) })
         }),
         "runs": runs.map(|(details, diagnosis)| run_json(log, details, diagnosis)).collect::<Value>(),
-        "files": list(log.files(), |file| json!({ "name": file.name, "lines": file.lines.len() })),
+        "files": list(log.files(), |file| json!({ "name": file.name, "lines": file.lines.len(), "lines_left_out": file.lines_left_out })),
         "formats": list(log.formats(), |format| format.name().into()),
         "servers": log.ids(), "names": log.servers,
         "lines": log.line_count(), "events": log.events.len(),

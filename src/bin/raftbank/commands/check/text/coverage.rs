@@ -42,7 +42,7 @@ fn input(log: &Log, notices_shown: usize) -> String {
         let names: Vec<_> = formats.iter().map(|format| format.name()).collect();
         text += &format!("; read as {}", names.join(" and "));
     }
-    text += if log.is_cut { "; the log goes on, but is too long to read." } else { "." };
+    text.push('.');
     text.extend(log.time_zone().map(|zone| format!(" {zone}")));
     text.extend(log.notices().iter().take(notices_shown).map(|notice| format!("\n{notice}")));
     if log.notices().len() > notices_shown {

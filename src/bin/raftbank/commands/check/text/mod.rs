@@ -86,7 +86,7 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
         Outcome::Holds if !analysis.suspicions.is_empty() => "No violation was proved.\n",
         Outcome::Holds => "No violation was found in the lines that were recognised.\n",
         // Only a limit leaves the verdict open after a check. The first notice names it.
-        Outcome::CannotTell if has_checks => {
+        Outcome::CannotTell if has_checks || analysis.report.log.is_cut => {
             "Cannot tell whether it was safe: a part of the log is beyond a limit.\n"
         }
         Outcome::CannotTell => {

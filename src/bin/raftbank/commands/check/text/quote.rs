@@ -47,6 +47,6 @@ fn quote(log: &Log, mark: char, line: u32, content: &str, limits: Limits) -> Str
 pub(super) fn place(log: &Log, line: u32) -> String {
     match log.locate(line) {
         Some((file, line)) if log.files().len() > 1 => format!("{}:{line}", file.name),
-        _ => format!("line {line}"),
+        located => format!("line {}", located.map_or(line, |(_, line)| line)),
     }
 }
