@@ -138,6 +138,10 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
             Some(Detail::ShutdownBegan) => {
                 format!("{name} began to shut down, and gave up the leadership.")
             }
+            // The line is the successor's own.
+            Some(Detail::Transfer { to: Some(to) }) if to == cx.log.events[transfer].server => {
+                format!("{name} asked {} to start an election, to hand over to it.", cx.name(to))
+            }
             _ if leadership.end.is_some_and(is_done) => {
                 format!("{name} reported that it had transferred the leadership.")
             }

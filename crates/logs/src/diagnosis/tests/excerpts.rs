@@ -136,3 +136,25 @@ fn a_late_vote_request_does_not_show_the_first_election() {
     ]]).headline;
     assert!(!headline.contains("first election"), "{headline}");
 }
+
+#[test]
+fn a_followers_excerpt_says_that_the_leader_asked_for_its_election() {
+    let asked = "received MsgTimeoutNow from b0b0b002 and starts an election to get leadership.";
+    let log = super::etcd(&[
+        (5, &format!("a11ce001 [term 5] {asked}")),
+        (5, "a11ce001 became candidate at term 6"),
+        (5, "a11ce001 [logterm: 5, index: 90] sent MsgVote request to b0b0b002 at term 6"),
+    ]);
+    super::check(
+        &log,
+        expect_test::expect![[r#"
+        unknown: The log reader cannot tell whether the cluster could commit. b0b0b002 led term 5 and started a planned leadership transfer.
+        - b0b0b002 led term 5, according to a11ce001.
+        - b0b0b002 asked a11ce001 to start an election, to hand over to it.
+        - a11ce001 started an election in term 6.
+        planned-transfer
+          shows: b0b0b002 led term 5 and started a planned leadership transfer.
+          next: If the transfer was not intended, find out who requested it.
+    "#]],
+    );
+}

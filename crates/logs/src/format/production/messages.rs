@@ -177,6 +177,18 @@ pub(super) fn note_in_term(term: u32, detail: Detail, out: &mut Output) -> Optio
     note(detail, out)
 }
 
+/// Emits a follower's receipt of `MsgTimeoutNow`. Only the leader of its term sends that, to hand
+/// over, so the line names the leader even in a log that begins here.
+pub(super) fn asked_to_campaign(
+    own: Server,
+    leader: Server,
+    term: u32,
+    out: &mut Output,
+) -> Option<()> {
+    note_in_term(term, Detail::LeaderIs { leader, term }, out)?;
+    note(Detail::Transfer { to: Some(own) }, out)
+}
+
 /// Emits a role change. Returns `None` if `role` is unknown.
 pub(super) fn became(role: &str, term: u32, out: &mut Output) -> Option<()> {
     match role {

@@ -77,8 +77,8 @@ pub(super) const LIBRARY: &[Rule] = &[
         note_in_term(found.number(1)?, Detail::Transfer { to }, out)
     }),
     rule("{} [term {}] received MsgTimeoutNow from {} and starts ", |found, out| {
-        let to = Some(speaker(found, out)?);
-        note_in_term(found.number(1)?, Detail::Transfer { to }, out)
+        let own = speaker(found, out)?;
+        messages::asked_to_campaign(own, peer(found.text(2), out)?, found.number(1)?, out)
     }),
     rule("{} is unpromotable and can not campaign", |found, out| {
         speaker(found, out).map(|_| out.detail(Detail::NotAVoter))

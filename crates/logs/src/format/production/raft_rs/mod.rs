@@ -84,8 +84,8 @@ pub(super) const RULES: &[Rule] = &[
         note_in_term(found.number(0)?, Detail::Transfer { to }, out)
     }),
     rule("[term {}] received MsgTimeoutNow from {} and starts ", |found, out| {
-        let to = Some(identify(found, out)?);
-        note_in_term(found.number(0)?, Detail::Transfer { to }, out)
+        let own = identify(found, out)?;
+        messages::asked_to_campaign(own, peer(found.text(1), out)?, found.number(0)?, out)
     }),
     rule("[commit: {}, term: {}] restored snapshot [index: {}, term: {}]", |found, out| {
         identify(found, out)?;
