@@ -216,8 +216,10 @@ pub enum Detail {
     /// The server could not write its log, vote or snapshot.
     StorageFailure,
     SlowDisk,
-    /// A request took long to apply, which also happens while there is no leader.
+    /// Committed entries took long to apply.
     SlowApply,
+    /// A read took long, which also happens while there is no leader.
+    SlowRead,
     ClockDrift {
         peer: Server,
     },

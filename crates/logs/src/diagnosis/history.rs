@@ -187,6 +187,8 @@ pub(super) enum WarningKind {
     ClusterMismatch,
     NotAVoter,
     SlowDisk,
+    SlowApply,
+    SlowRead,
     DiskFull,
     QuotaExceeded,
     QuotaCleared,

@@ -47,8 +47,23 @@ impl Headline {
     }
 }
 
-/// Returns the run's health and its headline: the state at the end, then the main cause.
+/// Returns the run's health and its headline. That mentions an aside only if there is no cause.
 pub(super) fn summarize(
+    cx: &RunContext,
+    losses: &[Option<LeaderLoss>],
+    explanations: &[Explanation],
+) -> (Health, Headline) {
+    let (causes, asides) =
+        explanations.split_at(explanations.partition_point(|explanation| !explanation.is_aside));
+    let (health, mut headline) = of_causes(cx, losses, causes);
+    if let ([], [aside, ..]) = (causes, asides) {
+        headline.rest = format!("{} {}", headline.rest, aside.summary).trim_start().to_owned();
+    }
+    (health, headline)
+}
+
+/// Returns the run's health, and a headline with the state at the end and the main cause.
+fn of_causes(
     cx: &RunContext,
     losses: &[Option<LeaderLoss>],
     causes: &[Explanation],

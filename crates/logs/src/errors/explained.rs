@@ -95,6 +95,10 @@ impl<'a> Explained<'a> {
         let mut blamed: Servers = stops.map(|event| event.server).collect();
         let statements = diagnosis.causes.iter().flat_map(|cause| &cause.shown);
         for &cited in statements.flat_map(|statement| &statement.events) {
+            // A slow request accounts for no error.
+            if matches!(log.contexts[cited].detail, Some(Detail::SlowApply | Detail::SlowRead)) {
+                continue;
+            }
             let event = &log.events[cited];
             blamed.extend(log.contexts[cited].named(event).iter());
             // A line that only shows its server running is not cited for what it says.

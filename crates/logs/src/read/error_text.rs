@@ -113,6 +113,10 @@ pub(crate) fn is_exception(text: &str) -> bool {
     is_class || text.starts_with("Exception in thread ")
 }
 
+/// The words before the duration of a slow operation.
+const DELAY_INTRODUCTIONS: [&str; 5] =
+    ["sync duration of ", " timeout for ", "took too long [", "took too long (", "[takes "];
+
 impl Log {
     /// Returns the error that the line of the event at this position gives; for a fatal line, with
     /// its message. The text is shortened, and has no control characters.
@@ -151,10 +155,16 @@ impl Log {
         envelope::open(&whole, &mut Default::default(), |line, _| {
             let in_field =
                 ["took", "exceeded-duration"].iter().find_map(|name| line.json_field(name));
-            let in_sentence = ["sync duration of ", " timeout for "].iter().find_map(|words| {
-                line.message.split_once(words)?.1.split([',', ')']).next().map(Cow::from)
+            let in_sentence = DELAY_INTRODUCTIONS.iter().find_map(|words| {
+                let (_, rest) = line.message.rsplit_once(words)?;
+                rest.split([',', ')', ']', ' ']).next().map(Cow::from)
             });
-            delay = in_field.or(in_sentence).and_then(|text| text.parse::<SignedDuration>().ok());
+            let with_unit = in_field.or(in_sentence).and_then(|text| text.parse().ok());
+            // TiKV gives milliseconds, without a unit.
+            let ms = line.message.split_once("[takes=").and_then(|(_, rest)| rest.split_once(']'));
+            let ms = line.json_field("takes").or(ms.map(|(ms, _)| ms.into()));
+            delay =
+                with_unit.or(ms.and_then(|ms| ms.parse().ok()).map(SignedDuration::from_millis));
         });
         delay?.as_micros().try_into().ok()
     }

@@ -35,6 +35,9 @@ pub(super) struct Explanation {
     /// Whether this only describes a symptom. It then affects the health and the headline, but is
     /// not listed as a cause.
     pub is_symptom: bool,
+    /// Whether this is only worth knowing. It is then listed last, and neither affects the health nor
+    /// counts as the reason for a failure.
+    pub is_aside: bool,
     /// Whether the cluster refuses writes at the end, with or without a leader.
     pub blocks_writes: bool,
     /// The sort key, which is that of the kind unless the evidence is unusually strong or weak.
@@ -80,6 +83,7 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
         (is_failing && !explanation.is_current, is_expected, explanation.rank)
     });
     found.truncate(MAX_CAUSES);
+    found.extend(reported::slow_requests(cx).map(|slow| Explanation { is_aside: true, ..slow }));
 
     // Give each piece of advice only once.
     let mut steps = BTreeSet::new();
@@ -119,6 +123,7 @@ impl Explanation {
             summary,
             is_current: true,
             is_symptom: false,
+            is_aside: false,
             blocks_writes: false,
             rank: rank(kind),
         }

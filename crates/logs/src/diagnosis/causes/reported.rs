@@ -78,6 +78,30 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
     }
 }
 
+/// Reports slow applies, or else slow reads. etcd warns of 100 ms even in a healthy cluster, so they
+/// are an aside, and explain no outage.
+pub(super) fn slow_requests(cx: &RunContext) -> Option<Explanation> {
+    let report = |warning, one: &str, many: &str| {
+        let all = cx.history.warnings_of(warning);
+        let slowest = all.clone().max_by_key(|report| cx.log.delay_us(report.event))?;
+        let count = all.clone().count();
+        let what = if count == 1 { one.to_owned() } else { format!("{count} {many}") };
+        let delay = cx.log.delay_us(slowest.event).map(|delay_us| {
+            format!("{} took {}", plural(count, ", which", "; the longest"), Span(delay_us))
+        });
+        let names = cx.names(all.map(|report| report.server).collect());
+        let text = format!("{names} reported {what}{}.", delay.unwrap_or_default());
+        let advice =
+            "If clients waited, look for large requests, and at the disk and the CPU load.";
+        Some(
+            Explanation::stating(cx, CauseKind::SlowServer, text, &[slowest.event])
+                .advising(advice),
+        )
+    };
+    report(WarningKind::SlowApply, "a slow apply", "slow applies")
+        .or_else(|| report(WarningKind::SlowRead, "a slow read", "slow reads"))
+}
+
 /// Returns a sentence for each change of the members, with the first event that reports it.
 pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(String, usize)> {
     let mut latest = BTreeMap::new();

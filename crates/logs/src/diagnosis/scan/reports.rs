@@ -57,6 +57,8 @@ impl Scan<'_> {
             Detail::ClockDrift { .. } => WarningKind::ClockDifference,
             Detail::SnapshotFailed { .. } => WarningKind::SnapshotFailed,
             Detail::SlowDisk => WarningKind::SlowDisk,
+            Detail::SlowApply => WarningKind::SlowApply,
+            Detail::SlowRead => WarningKind::SlowRead,
             Detail::DiskFull => WarningKind::DiskFull,
             Detail::QuotaExceeded => WarningKind::QuotaExceeded,
             Detail::QuotaCleared => WarningKind::QuotaCleared,

@@ -5,6 +5,7 @@ mod excerpts;
 mod hashicorp_excerpts;
 mod production;
 mod restarts;
+mod slow_requests;
 mod timelines;
 
 use super::{Diagnosis, Health};

@@ -54,9 +54,11 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
         note(found, Detail::SlowDisk, out)
     }),
     rule("slow fdatasync", |found, out| note(found, Detail::SlowDisk, out)),
-    rule("apply request took too long", |found, out| note(found, Detail::SlowApply, out)),
-    rule("apply entries took too long [", |found, out| note(found, Detail::SlowApply, out)),
-    rule("took too long ({*}) to execute", |found, out| note(found, Detail::SlowApply, out)),
+    rule("apply request took too long", slow_request),
+    rule("apply entries took too long [", slow_request),
+    rule("took too long ({*}) to execute", slow_request),
+    // A long request may come between the start of the message and those words.
+    rule("request \"{*} took too long ({*}) to execute", slow_request),
     rule("prober found high clock drift", |found, out| {
         let peer = peer(&found.field("remote-peer-id")?, out)?;
         note(found, Detail::ClockDrift { peer }, out)
@@ -155,6 +157,12 @@ pub(super) fn is_etcd(line: &Line) -> bool {
         || is_package(second) && second.contains(".go:")
         || line.text.starts_with("raft2") && line.time.is_some() && first.ends_with(':')
         || !prefix.is_empty() && UNITS.iter().any(|unit| prefix.contains(unit))
+}
+
+/// Parses a slow request. etcd has the same words for a read, which applies nothing.
+fn slow_request(found: &Match, out: &mut Output) -> Option<()> {
+    let is_read = found.line.text.contains("read-only range ");
+    note(found, if is_read { Detail::SlowRead } else { Detail::SlowApply }, out)
 }
 
 /// Parses an alarm. Every member prints it, whichever member's data it concerns.

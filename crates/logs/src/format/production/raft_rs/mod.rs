@@ -108,6 +108,7 @@ pub(super) const RULES: &[Rule] = &[
         identify(found, out)?;
         note_in_term(found.number(0)?, Detail::CampaignBlocked, out)
     }),
+    rule("handle ready {} committed entries", slow_apply),
     rule("received MsgTimeoutNow from {} but is not promotable", |found, out| {
         identify(found, out).map(|_| out.detail(Detail::NotAVoter))
     }),
@@ -171,6 +172,18 @@ fn exchange(found: &Match, id: &str, out: &mut Output) -> Option<Exchange> {
         out.guess();
     }
     Some(Exchange { kind: MessageType::parse(&kind), peer: peer(id, out)?, own_term })
+}
+
+/// Parses TiKV's warning of a slow apply. Early versions name a region's peer, and later ones the
+/// store, which applies the entries of many regions at once.
+fn slow_apply(found: &Match, out: &mut Output) -> Option<()> {
+    if identify(found, out).is_none() {
+        let (_, tag) = found.before.strip_suffix("] ")?.rsplit_once('[')?;
+        let id = tag.strip_prefix("store ")?;
+        out.group(tag)?;
+        out.speaker(id)?;
+    }
+    note(Detail::SlowApply, out)
 }
 
 fn started(found: &Match, out: &mut Output) -> Option<()> {

@@ -20,7 +20,7 @@ fn etcd_reports_its_storage() {
             2: a11ce001 reports that the database exceeds its quota
             3: a11ce001 reports that a member's data is corrupt
             4: a11ce001 clears the quota alarm
-            5: a11ce001 reports a slow request
+            5: a11ce001 reports a slow apply
             6: a11ce001 reports clock drift against b0b0b002
             7: a11ce001 reports a full disk <no space left on device>
         "#]],
