@@ -44,7 +44,7 @@ fn expected(release: &str) -> Value {
 }
 
 fn unpack(link: &str) -> String {
-    link::read_text(link.trim().trim_start_matches("#run=")).unwrap()
+    link::read_text(link.trim().rsplit("#run=").next().unwrap()).unwrap()
 }
 
 fn links(path: &str) -> Vec<(String, String)> {

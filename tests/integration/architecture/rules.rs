@@ -40,7 +40,7 @@ const PAGE: [&str; 8] =
 
 /// Path prefixes of the files that may use browser crates, besides components. The page's other
 /// files are tested natively.
-const BROWSER_PATHS: [&str; 12] = [
+const BROWSER_PATHS: [&str; 13] = [
     "main.rs",
     "root.rs",
     "styles.rs",
@@ -48,6 +48,7 @@ const BROWSER_PATHS: [&str; 12] = [
     "platform/browser",
     "platform/compression.rs",
     "platform/crash_journal.rs",
+    "platform/tools.rs",
     "platform/worker.rs",
     "widgets/",
     "features/share/image.rs",

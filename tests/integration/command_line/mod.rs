@@ -240,7 +240,9 @@ fn a_run_survives_the_round_trip_through_a_link() {
 #[test]
 fn the_link_of_a_lesson_is_the_lesson() {
     let link = text(&raftbank(&["run", "terms", "--link"]).stdout);
-    let code = link.trim_end().strip_prefix("#run=").expect("it is a fragment");
+    let fragment = raftbank::input::Fragment::of(link.trim_end());
+    assert_eq!(fragment.get("revision"), Some(&*raftbank::base::Revision::CURRENT.to_string()));
+    let code = fragment.get("run").expect("it has a code");
     let lesson = raftbank::scenario::library::find("terms").expect("it is there");
     assert_eq!(raftbank::sim::run::link::read_text(code).as_deref(), Ok(lesson.text()));
     assert!(raftbank(&["run", link.trim_end()]).status.success());

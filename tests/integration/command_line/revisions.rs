@@ -1,8 +1,7 @@
-//! Tests that a file is played on today's engine, and that a lesson's link names its revision.
+//! Tests that a file is played on today's engine, and a link on the one that it names.
 
 use super::files::released;
 use super::{raftbank, text};
-use raftbank::base::Revision;
 use raftbank::sim::run::link;
 
 /// A lesson whose expectations hold only on the oldest engine.
@@ -23,15 +22,4 @@ fn a_link_is_played_on_the_revision_that_it_names() {
         let output = raftbank(&["run", &format!("{old_link}{pair}")]);
         assert_eq!(output.status.code(), Some(code), "{pair}: {}", text(&output.stderr));
     }
-}
-
-#[test]
-fn the_link_of_a_lesson_names_its_revision_and_keeps_its_text() {
-    let output = raftbank(&["run", "tests/released/21ce56d3/lesson.txt", "--link"]);
-    let fragment = text(&output.stdout);
-    let (code, _) = fragment.trim_start_matches("#run=").split_once("&revision=").unwrap();
-    assert_eq!(link::read_text(code).unwrap(), released("21ce56d3/lesson.txt"));
-
-    let of_course = text(&raftbank(&["run", "terms", "--link"]).stdout);
-    assert!(of_course.trim().ends_with(&format!("&revision={}", Revision::CURRENT)), "{of_course}");
 }

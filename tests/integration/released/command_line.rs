@@ -122,10 +122,11 @@ fn every_command_and_flag_still_exists() {
 #[test]
 fn every_command_and_flag_from_release_0_4_on_still_exists() {
     for (release, commands) in
-        PROFILE_RELEASES.into_iter().chain(["ecdc76fc"]).zip([12, 13, 13, 13, 13])
+        PROFILE_RELEASES.into_iter().chain(["ecdc76fc"]).zip([12, 13, 13, 13, 12])
     {
         let helps = read(&format!("{release}/cli.txt"));
-        let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
+        let mut sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
+        sections.retain(|section| !section.starts_with("<COMMAND>"));
         assert_eq!(sections.len(), commands, "{release}");
         let mut count = 0;
         for section in sections {

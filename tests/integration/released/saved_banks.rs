@@ -149,9 +149,7 @@ fn a_servers_saved_state_keeps_its_fields() {
 /// One of them has a waiting payment, and a learner with a wiped disk.
 #[test]
 fn the_banks_of_release_0_8_start_with_their_balances() {
-    let mut archived = archive("ecdc76fc", "keys").into_values();
-    let archived: Keys =
-        serde_json::from_str(&archived.rfind(|keys| keys.contains("Everything")).unwrap()).unwrap();
+    let archived = serde_json::from_str(&archive("ecdc76fc", "keys")["c3ccf9f9b37243bb"]).unwrap();
     let mut file = read_json("ecdc76fc/everything.bank.json");
     let downloaded: Keys = serde_json::from_value(file["keys"].take()).unwrap();
     let banks = &expected("ecdc76fc")["banks"];

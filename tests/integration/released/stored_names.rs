@@ -30,7 +30,7 @@ fn parse(line: &str) -> Value {
 #[test]
 fn every_run_keeps_its_seal_its_balances_and_its_violations() {
     let runs = parse(&sample("expected/runs.json"));
-    assert_eq!(runs.as_object().unwrap().len(), 37);
+    assert_eq!(runs.as_object().unwrap().len(), 36);
     for (file, end) in runs.as_object().unwrap() {
         let replay = open(&sample(file)).unwrap();
         let verdict = if end["sealed"] == true { Verdict::Holds } else { Verdict::CannotTell };
@@ -66,7 +66,8 @@ fn every_typed_scenario_and_every_link_gives_its_run() {
             "link" => Run::from_json(&unpack(&text)).unwrap(),
             "txt" => {
                 let scenario = Scenario::parse(&text).unwrap().for_work_of(Revision(8)).unwrap();
-                Run { seal: released.seal, ..play_exactly(&scenario).unwrap().1.to_run() }
+                let run = play_exactly(&scenario).unwrap().1.to_run();
+                Run::from_json(&Run { seal: released.seal, ..run }.to_json()).unwrap()
             }
             _ => continue,
         };
@@ -76,11 +77,11 @@ fn every_typed_scenario_and_every_link_gives_its_run() {
     assert_eq!(count, 20);
 }
 
-/// Runs the rows of `commands.tsv` whose first argument is chosen, and compares each output.
+/// Runs the rows of `commands.tsv` whose arguments are chosen, and compares each output.
 fn assert_same_outputs(is_chosen: impl Fn(&str) -> bool, count: usize) {
     let table = sample("commands.tsv");
     let rows = table.lines().skip(1).map(|row| row.split('\t').collect::<Vec<_>>());
-    let rows: Vec<_> = rows.filter(|row| is_chosen(row[2].split(' ').next().unwrap())).collect();
+    let rows: Vec<_> = rows.filter(|row| is_chosen(row[2])).collect();
     assert_eq!(rows.len(), count);
     let out = tempfile::tempdir().unwrap();
     for row in rows {
@@ -130,14 +131,25 @@ fn assert_same_output(output: &str, file: &str) {
 
 #[test]
 fn the_commands_print_what_they_printed() {
-    assert_same_outputs(|command| command != "test", 35);
+    assert_same_outputs(|line| !line.starts_with("test") && !line.contains("own_names"), 34);
+}
+
+/// The release added its euros to its dollars.
+#[test]
+fn the_file_with_two_currencies_plays_once_it_has_one() {
+    run(&["run", "payments/own_names.csv"], 1);
+    let copy = tempfile::tempdir().unwrap();
+    fs::write(copy.path().join("one.csv"), sample("payments/own_names.csv").replace('$', "€"))
+        .unwrap();
+    let output = run_in(copy.path(), &["run", "one.csv", "--servers", "3", "--balance", "40"], 0);
+    assert_same_output(&output, "expected/own_names.txt");
 }
 
 #[cfg(unix)]
 #[test]
 #[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn the_tester_prints_what_it_printed() {
-    assert_same_outputs(|command| command == "test", 2);
+    assert_same_outputs(|line| line.starts_with("test"), 2);
 }
 
 #[test]

@@ -13,7 +13,8 @@ use raftbank_text::list;
 const NAMES_MAX: usize = 64;
 
 /// The words that programs write for a missing value, and the kinds of a bank's transactions.
-const NO_NAMES: &str = "NaN nan NA n/a N/A NULL null None undefined deposit withdraw withdrawal";
+const NO_NAMES: &str =
+    "NaN nan NA n/a N/A NULL null None TBD tbd unknown deposit withdraw withdrawal";
 
 /// The names of a file, in the order in which they appear.
 #[derive(Default)]

@@ -85,7 +85,11 @@ fn plain(text: &str) -> String {
 /// Removes a comment that follows an amount, as in `3 1 2  # rent`. The `#` of `Shop #2` stays.
 fn without_comment(text: &str) -> &str {
     let follows_amount = |before: &str| {
-        let before = before.trim_end().trim_end_matches([')', ']', '}', '"', '\'']);
+        let before = before
+            .strip_suffix(", ")
+            .unwrap_or(before)
+            .trim_end()
+            .trim_end_matches([')', ']', '}', '"', '\'']);
         let unit = before.rsplit(|letter: char| letter.is_ascii_digit()).next().unwrap_or_default();
         unit.len() < before.len() && (unit.is_empty() || Currencies::of(unit).is_some())
     };

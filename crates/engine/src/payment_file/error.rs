@@ -35,7 +35,7 @@ pub struct LineError {
 pub(super) enum Problem {
     #[error("it is longer than {} bytes", thousands(LINE_BYTES_MAX as u64))]
     LongLine,
-    #[error("a quote opens here, and takes in the payments below: close it or remove it")]
+    #[error("a quote opens here, and takes in the lines below: close it or remove it")]
     OpenQuote,
     #[error(
         "this is no payment. Settings and faults go into a scenario, which begins with a line such \

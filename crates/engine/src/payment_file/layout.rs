@@ -24,8 +24,7 @@ pub(super) struct Layout<'a> {
 /// Returns the positions of the three columns, if a row is a header.
 pub(super) fn header_positions(row: &Row) -> Option<[usize; 3]> {
     // In `from Alice to Bob amount 5`, and in a comment's sentence, the names head no columns.
-    let is_prose =
-        row.separator == Separator::Spaces && row.line().has_hash() && row.cells.len() > 3;
+    let is_prose = !row.is_delimited() && row.line().has_hash() && row.cells.len() > 3;
     header::positions(&row.cells).filter(|_| !is_prose && !row.filled().into_iter().any(is_numeric))
 }
 
@@ -34,11 +33,16 @@ impl<'a> Layout<'a> {
         let leading = |lines: &'a [Line<'a>], separator| {
             cells::rows(&lines[..lines.len().min(LEADING_LINES)], separator)
         };
-        // A comment or a title may have the three names too, above the real header.
+        // A sentence may have the three names too, but more words than the line below it.
+        let is_sentence = |row: &Row| {
+            let next = lines.iter().find(|line| line.number > row.line().number);
+            let words = next.map_or(0, |line| line.content.split_whitespace().count());
+            !row.is_delimited() && row.cells.len() > words.max(3)
+        };
         let rows = Separator::ALL.into_iter().flat_map(|separator| leading(lines, separator));
-        let header = rows.filter(|row| header_positions(row).is_some()).min_by_key(|row| {
-            let may_be_title = row.separator == Separator::Spaces && row.cells.len() > 3;
-            (may_be_title, row.line().has_hash(), row.line().number)
+        let headers = rows.filter(|row| header_positions(row).is_some() && !is_sentence(row));
+        let header = headers.min_by_key(|row| {
+            (!row.is_delimited() && row.cells.len() > 3, row.line().has_hash(), row.line().number)
         });
         let positions = header.as_ref().and_then(header_positions).unwrap_or([0, 1, 2]);
 

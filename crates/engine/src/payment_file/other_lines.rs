@@ -10,7 +10,7 @@ use super::error::Problem;
 use super::header::{COLUMNS, Column};
 use super::layout::Layout;
 use crate::scenario::statement::statements;
-use raftbank_bank::base::ServerId;
+use raftbank_bank::base::{ServerId, quote};
 
 /// The words that begin a row of totals.
 const TOTALS: &str = "total totals grand sum summe gesamt totale totaal итого 合计 合計";
@@ -31,13 +31,13 @@ pub(super) fn is_among(list: &str, word: &str) -> bool {
 /// Fails if a line above the payments may be a payment itself, or a header that orders them.
 pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Result<(), Problem> {
     let (line, words) = (row.line(), row.line().words());
-    let is_typed = |[from, to, _]: [&str; 3]| !is_number(to) && !is_sentence(from, to);
+    let is_typed = || !is_number(words[1]) && !is_sentence(words[0], words[1]);
     if is_statement(line) {
         return Err(Problem::Statement);
     }
     if layout.header.is_some() {
         let is_known = |[from, to, _]: [&str; 3]| names.knows(from) && names.knows(to);
-        let is_row = layout.payment(row).is_some_and(|cells| row.is_delimited() || is_typed(cells));
+        let is_row = layout.payment(row).is_some() && (row.is_delimited() || is_typed());
         let is_payment = is_row || layout.typed_payment(row).is_some_and(is_known);
         return if is_payment && !line.has_hash() { Err(Problem::AboveHeader) } else { Ok(()) };
     }
@@ -45,10 +45,13 @@ pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Resul
     // A letter or a number is also an ordinary word of a title, unless the line begins with it.
     let mut parts = line.content.split(|letter: char| !letter.is_alphabetic());
     let begins_with = |count| words.iter().take(count).all(|word| names.knows(word));
-    let has_name = begins_with(1) || parts.any(|part| part.len() > 1 && names.knows(part));
+    let has_name = begins_with(1)
+        || names.knows(row.filled()[0])
+        || parts.any(|part| part.len() > 1 && names.knows(part));
     let may_be_payment = (has_name && line.content.contains(char::is_numeric))
         || begins_with(2)
-        || layout.typed_payment(row).is_some_and(is_typed);
+        || words.iter().all(|word| is_number(word))
+        || (layout.typed_payment(row).is_some() && is_typed());
     if may_be_payment && !line.has_hash() {
         amount::read(layout.cells(row)?[Column::Amount as usize])?;
         return Err(Problem::Doubtful);
@@ -64,16 +67,14 @@ fn has_cells(row: &Row) -> bool {
     if row.line().has_hash() && (content.contains(char::is_numeric) || words.iter().any(is_prose)) {
         return false;
     }
-    // Single spaces make cells only in a table that has nothing else.
-    let has_spaces = |words: &Row| words.cells.len() == 3 && !row.is_delimited();
-    let is_header = |other: Row| {
-        other.filled().len() >= 3
-            && (other.is_delimited() || content.contains("  ") || has_spaces(&other))
+    let is_header = |other: Row| match other.filled().len() {
+        // The comma of `Payments, March` is punctuation, and that of `Vendor,Customer` a separator.
+        2 => other.is_delimited() && (other.cells.len() > 2 || !content.contains(", ")),
+        // Single spaces make cells only in a table that has nothing else.
+        3 if !row.is_delimited() => true,
+        count => count > 2 && (other.is_delimited() || content.contains("  ")),
     };
-    // The comma of `Payments, March` is punctuation, and that of `Vendor,Customer` a separator.
-    let has_two = row.filled().len() == 2 && (row.cells.len() > 2 || !content.contains(", "));
-    (has_two && row.is_delimited())
-        || Separator::ALL.into_iter().flat_map(|other| cells::rows(row.lines, other)).any(is_header)
+    Separator::ALL.into_iter().flat_map(|other| cells::rows(row.lines, other)).any(is_header)
 }
 
 /// Whether some words of a line name columns, and may not mean the usual order. `to` and `from` alone
@@ -86,25 +87,28 @@ fn names_other_order(words: &[&str]) -> bool {
 }
 
 /// Whether a line is a comment. One that begins with a name of the file, such as `#1002`, is none.
-pub(super) fn is_comment(row: &Row, layout: &Layout, names: &Accounts) -> Result<bool, Problem> {
-    let first = row.filled()[0];
-    let is_joined = first.starts_with('#') && !first.starts_with("# ");
-    match layout.cells(row) {
-        _ if !row.line().has_hash() || (first.starts_with('#') && names.count(first) > 0) => {
-            Ok(false)
-        }
-        Err(error @ Problem::ErrorValue(_)) if is_joined => Err(error),
-        Ok([.., cell]) if is_joined && cell.contains(char::is_numeric) => {
-            Err(Problem::CommentOrRow)
-        }
-        _ => Ok(true),
+pub(super) fn is_comment(row: &Row, names: &Accounts) -> Result<bool, Problem> {
+    let (cells, text) = (row.filled(), row.line().text());
+    let is_of_payment = |cell: &&str| amount::is_numeric(cell) || names.count(cell) > 0;
+    let may_be_row = row.cells.len() >= 3
+        && cells.len() > 1
+        && (row.is_delimited() || cells[1..].iter().any(is_of_payment));
+    if !text.starts_with('#') || (cells[0].starts_with('#') && names.count(cells[0]) > 0) {
+        Ok(false)
+    } else if text.starts_with("# ") || !may_be_row {
+        Ok(true)
+    } else if amount::is_error_value(cells[0]) {
+        Err(Problem::ErrorValue(quote(cells[0])))
+    } else {
+        Err(Problem::CommentOrRow)
     }
 }
 
 /// Whether a row with the shape of a payment may be something else: `Alice pays 10`, `Problem Set 3`,
-/// or the `0,1,2` with which pandas numbers its columns. `rest` are the rows below a first row.
+/// `Updated March 2026`, or the `0,1,2` with which pandas numbers its columns. `rest` are the rows
+/// below a first row.
 pub(super) fn is_doubtful(row: &Row, rest: &[Row], layout: &Layout, names: &Accounts) -> bool {
-    let Some([from, to, _]) = layout.payment(row) else { return false };
+    let Some([from, to, number]) = layout.payment(row) else { return false };
     let mut payers = rest.iter().filter_map(|row| layout.payment(row)).map(|[from, ..]| from);
     let is_spaced = |row: &Row| row.line().content.contains(", ");
     if !row.is_delimited() && of_bank(to).is_none() && is_sentence(from, to) {
@@ -116,7 +120,8 @@ pub(super) fn is_doubtful(row: &Row, rest: &[Row], layout: &Layout, names: &Acco
     } else if row.is_delimited() {
         is_spaced(row) && rest.first().is_some_and(|next| !is_spaced(next))
     } else {
-        payers.any(|payer| !names.is_stranger(payer))
+        let is_year = number.parse().is_ok_and(|year: u16| (2000..2100).contains(&year));
+        is_year || payers.any(|payer| !names.is_stranger(payer))
     }
 }
 
@@ -147,8 +152,10 @@ pub(super) fn is_total(
     };
     let (cells, payment) = (row.filled(), layout.payment(row));
     let parties = payment.map_or(cells.clone(), |[from, to, _]| vec![from, to]);
+    // The names of a row that says so were not counted.
+    let own = usize::from(payment.is_some() && !says_total(row, layout));
     let is_new = |cell: &&str| {
-        payment.map_or(is_number(cell) || !names.knows(cell), |_| names.is_stranger(cell))
+        if is_number(cell) { own == 0 } else { names.count(cell) <= own && of_bank(cell).is_none() }
     };
     let may_be_total = parties.iter().all(is_new)
         && cells.iter().chain(&row.line().words()).any(|cell| is_sum(cell));

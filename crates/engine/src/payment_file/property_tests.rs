@@ -187,11 +187,13 @@ proptest! {
                 let payments: Vec<_> = reading.payments.iter().map(Payment::to_string).collect();
                 prop_assert_eq!(payments, table.meant(&reading), "{}", text);
             }
-            // Only a table without a header leaves a doubt about what is a title.
-            Err(error) => prop_assert!(
-                (table.header.is_none() && error.to_string().starts_with("line 1,")) || error.to_string().contains("may be a total"),
-                "{text}\n{error}"
-            ),
+            // Without a header, a title and a first payment may be in doubt.
+            Err(error) => {
+                let error = error.to_string();
+                let is_of_title = error.starts_with("line 1,") || error.contains("payment or a remark");
+                let may_be_total = error.contains("may be a total");
+                prop_assert!((table.header.is_none() && is_of_title) || may_be_total, "{text}\n{error}");
+            }
         }
     }
 

@@ -1,6 +1,6 @@
 //! Reads the payments of a table, and notes how it was read.
 
-use super::accounts::{Accounts, is_number, key};
+use super::accounts::{Accounts, is_number, key, of_bank};
 use super::cells::{self, Line, Row, Separator};
 use super::currency::Currencies;
 use super::error::{PaymentFileError, Problem};
@@ -78,9 +78,10 @@ pub(super) fn resembles_payments(text: &str) -> bool {
     let mut rows = cells::rows(&lines, layout.separator);
     rows.retain(|row| !row.line().has_hash());
     // A table with other columns, or with sentences such as `Ann pays Ben 3`, gets an error that says so.
+    let is_of_payment = |word: &&str| amount::is_numeric(word) || of_bank(word).is_some();
     let is_tabular = |row: &&Row| match &row.line().words()[..] {
         _ if row.is_delimited() => row.cells.len() >= 3,
-        words => words.len() <= 5 && words.iter().any(|word| amount::is_numeric(word)),
+        words => words.len() <= 5 && words.iter().any(is_of_payment),
     };
     layout.header.is_some()
         || rows.iter().any(|row| layout.payment(row).is_some())
@@ -96,7 +97,7 @@ impl<'a> Body<'a> {
         }
         // Without any payment, the error is for the first row that has a digit.
         let first = |is_row: &dyn Fn(&Row) -> bool| {
-            let is_comment = |row| other::is_comment(row, self.layout, self.names) == Ok(true);
+            let is_comment = |row| other::is_comment(row, self.names) == Ok(true);
             rows.iter().position(|row| !is_comment(row) && is_row(row))
         };
         let payment = first(&|row| self.layout.payment(row).or(self.typed(row)).is_some());
@@ -115,14 +116,16 @@ impl<'a> Body<'a> {
     fn add(&mut self, row: &'a Row<'a>, below: &[Row]) -> Result<(), Problem> {
         let Self { layout, names, .. } = *self;
         let typed = self.typed(row);
-        self.check_quotes(row)?;
         if layout.payment(row).is_none()
             && let Some(positions) = header_positions(row)
         {
             // Two files that were joined repeat their header.
             return if positions == layout.positions { Ok(()) } else { Err(Problem::SecondHeader) };
         }
-        if other::is_comment(row, layout, names)? {
+        if row.lines.len() > 1 {
+            self.check_quotes(row)?;
+        }
+        if other::is_comment(row, names)? {
             return Ok(());
         }
         if other::is_statement(row.line()) {
@@ -150,14 +153,16 @@ impl<'a> Body<'a> {
         Ok(())
     }
 
-    /// Fails if a stray quote has made one cell of the payments below it.
+    /// Fails if a stray quote has made one cell of several lines. Only a memo may run over them.
     fn check_quotes(&self, row: &Row) -> Result<(), Problem> {
-        let lines = row.lines.chunks(1).filter(|_| row.lines.len() > 1);
-        let alone = lines.flat_map(|line| cells::rows(line, row.separator));
-        // One of a row's lines may be a payment by itself, if a memo runs over them.
-        let most = usize::from(self.layout.payment(row).is_some() && !row.line().has_hash());
-        let swallowed = alone.filter(|row| self.layout.payment(row).is_some()).nth(most);
-        swallowed.map_or(Ok(()), |_| Err(Problem::OpenQuote))
+        let is_whole = |cell: &str| row.lines.iter().any(|line| line.content.contains(cell));
+        let payment =
+            self.layout.payment(row).filter(|cells| cells.iter().all(|cell| is_whole(cell)));
+        // One of its lines may be a payment by itself, if the memo comes first or last.
+        let alone = row.lines.chunks(1).flat_map(|line| cells::rows(line, row.separator));
+        let mut payments = alone.filter(|row| self.layout.payment(row).is_some());
+        let is_one = payment.is_some() && !row.line().has_hash() && payments.nth(1).is_none();
+        if is_one { Ok(()) } else { Err(Problem::OpenQuote) }
     }
 
     /// Fails if a column that is skipped changes the payment: by a second currency, a status, or the

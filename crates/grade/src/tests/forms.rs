@@ -1,7 +1,7 @@
 //! Tests the exports of forms, as spreadsheets save them.
 
 use super::*;
-use crate::{DecodeError, decode, encoding_note};
+use crate::{DecodeError, decode};
 use expect_test::expect;
 
 /// Returns an export with `|` between its cells.

@@ -55,6 +55,7 @@ fn a_teachers_question_links_to_its_text_and_cannot_reorder_a_line() {
     let tally = graded(&homework_link("Ada", vec![of_text(&text)])).questions().remove(0);
     assert!(tally.lesson.starts_with('[') && tally.text == "Who steps down?", "{tally:?}");
     let link = tally.link();
-    let code = link.strip_prefix("#run=").unwrap().strip_suffix("&step=3&view=lecture").unwrap();
+    let rest = format!("&revision={}&step=3&view=lecture", raftbank_bank::base::Revision::CURRENT);
+    let code = link.strip_prefix("#run=").unwrap().strip_suffix(&rest).unwrap();
     assert_eq!(crate::code::read(code), Ok(text));
 }

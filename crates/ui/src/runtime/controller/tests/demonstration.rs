@@ -99,7 +99,7 @@ fn a_server_that_is_down_has_no_balances_and_its_open_menu_keeps_its_rows() {
 
 #[test]
 fn a_wrong_file_names_its_line_until_the_corrected_one_is_opened() {
-    let mut tab = with_file("A B 1\nA J 1");
+    let mut tab = with_file("A B 1\nA H one");
     assert!(tab.controller.session.run.kind.is_own());
     assert!(tab.view().sidebar.contains("Line 2"), "{:?}", tab.view());
     tab.send(Command::Import("A B 1\nA H 1".to_owned()));

@@ -155,7 +155,7 @@ fn the_link_waits_for_a_name_which_is_remembered() {
 fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
     let browser = Browser::default();
     let mut controller = browser.open(Display::Page);
-    controller.begin_scenario(OWN, None, 0);
+    controller.begin_scenario(OWN, 0);
     controller.press(LessonCommand::Answer(0));
 
     let mut controller = browser.open(Display::Page);
@@ -177,7 +177,7 @@ fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
 fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
     let browser = Browser::default();
     let reworded = OWN.replace("predict \"", "predict \"Think. ");
-    for (text, option) in [(OWN, None, 1), (&reworded, 0)] {
+    for (text, option) in [(OWN, 1), (&reworded, 0)] {
         let mut controller = browser.open(Display::Page);
         controller.begin_scenario(text, 0);
         controller.press(LessonCommand::Answer(option));

@@ -1,10 +1,11 @@
 //! Tests of the engine revision on which the page plays a text, and of a flood on an old one.
 
 use super::tab::{Tab, signed};
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::Command;
 use crate::runtime::controller::Start;
 use raftbank_bank::base::Revision;
-use raftbank_engine::scenario::{TextOrigin, parse_action};
+use raftbank_engine::scenario::{Scenario, TextOrigin, play_exactly};
 
 fn notice(tab: &Tab) -> String {
     tab.controller.screen.notice.as_deref().unwrap_or_default().to_owned()
@@ -28,17 +29,15 @@ fn a_flood_pauses_the_run_and_is_named() {
         disk S1 5s
         Alice: transfer Bob 1 via S1
         run 200ms
-        crash S2";
+        crash S2
+        nudge S3";
     let mut tab = Tab::open(signed(3), 1);
-    tab.send(Command::Scenario(format!("{before_flood}\nnudge S3\nrun 2s").into()));
-    tab.controller.watch();
+    tab.send(Command::Scenario(format!("{before_flood}\nrun 2s").into()));
     assert!(notice(&tab).contains("a flood of messages"), "{}", notice(&tab));
 
-    // The same flood, begun by hand at the end of the scenario.
-    tab.send(Command::Scenario(before_flood.into()));
-    tab.controller.play(true);
-    tab.controller.watch();
-    tab.send(Command::Act(parse_action("nudge S3").unwrap()));
+    // The same flood, after the end of a run that was opened.
+    let (_, bank) = play_exactly(&Scenario::parse(before_flood).unwrap()).unwrap();
+    tab.import(&bank.to_run().to_json(), Origin::File);
     tab.controller.play(true);
     tab.controller.skip_ms(2000);
     assert!(notice(&tab).starts_with("A flood of messages"), "{}", notice(&tab));

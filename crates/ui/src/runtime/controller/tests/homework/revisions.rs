@@ -21,7 +21,7 @@ fn on_revision_4(text: &str) -> String {
 
 fn opened(text: &str, start: Start) -> Controller {
     let mut controller = Browser::default().open(Display::Page);
-    controller.open_scenario(text, None, start);
+    controller.open_scenario(text, TextOrigin::SharedUnnamed, None, start);
     controller.continue_loading(f64::INFINITY);
     controller
 }
