@@ -4,7 +4,7 @@
 use crate::line_endings::LineEndings;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
-/// The number of bytes at the start of a large file that choose its encoding.
+/// The number of bytes that choose a large file's encoding.
 const SAMPLE_BYTES: usize = 16 << 10;
 
 /// Decodes a file piece by piece, and ends its lines with `\n`. The result does not depend on where
@@ -19,7 +19,12 @@ pub struct Decoder {
 
 /// Decodes a whole file, and ends its lines with `\n`.
 pub fn text(bytes: &[u8]) -> String {
-    let text = decode(&mut decoder_for(bytes, true), bytes, true);
+    // The detector takes a third of a second for a megabyte, so it reads no more than it needs.
+    let sample = match str::from_utf8(bytes) {
+        Ok(text) => return crate::normalize(text),
+        Err(error) => &bytes[..bytes.len().min(error.valid_up_to() + SAMPLE_BYTES)],
+    };
+    let text = decode(&mut decoder_for(sample, sample.len() == bytes.len()), bytes, true);
     LineEndings::default().convert(text, true)
 }
 
