@@ -12,7 +12,7 @@ mod native {
     use super::memory;
     use raftbank::scenario::{Scenario, play_exactly};
     use raftbank::sim::Config;
-    use raftbank_engine::payment_file::{MAX_PAYMENTS, translate};
+    use raftbank_engine::payment_file::{self, MAX_PAYMENTS};
     use std::time::Instant;
 
     const ROUNDS: usize = 3;
@@ -31,8 +31,10 @@ mod native {
             let has_peer = Scenario::parse(&script).is_ok();
             let (mut own, mut peer) = (f64::INFINITY, f64::INFINITY);
             for _ in 0..ROUNDS {
-                own =
-                    own.min(seconds(|| translate(&file, Config::default()).expect("it is valid")));
+                own = own.min(seconds(|| {
+                    let reading = payment_file::read(&file).expect("it is valid");
+                    reading.scenario(Config::default()).expect("it has payments")
+                }));
                 if has_peer {
                     peer = peer.min(seconds(|| Scenario::parse(&script).expect("it is valid")));
                 }

@@ -170,5 +170,6 @@ pub(super) fn is_name(cell: &str) -> bool {
         && !name.starts_with(|first: char| first.is_ascii_punctuation())
         && !NO_NAMES.split(' ').any(|word| word == cell)
         && !amount::is_error_value(cell)
+        && !name.contains(char::is_control)
         && !name.contains([':', '=', '>', '<', '→', '←', ';', '|', '?', '\u{fffd}'])
 }

@@ -24,6 +24,7 @@ struct Parts<'a> {
 pub(super) fn read(cell: &str) -> Result<u64, Problem> {
     let refuse = |error| Err(Problem::Amount(error));
     let number = match Parts::of(cell) {
+        None if cell.to_lowercase().contains("e+") => return Err(Problem::Rounded(quote(cell))),
         None => return refuse(AmountError::NotANumber),
         Some(Parts { is_negative: true, .. }) => return refuse(AmountError::Negative),
         Some(Parts { number, .. }) => number,

@@ -1,5 +1,6 @@
 //! Splits a text into lines, and those into the cells of a table.
 
+use super::amount::is_error_value;
 use super::currency::Currencies;
 use super::error::{PaymentFileError, Problem};
 use unicode_normalization::UnicodeNormalization;
@@ -74,7 +75,6 @@ fn plain(text: &str) -> String {
         '“' | '”' | '„' if !text.contains('"') => '"',
         '‘' | '’' => '\'',
         '，' | '；' | '｜' if has_delimiter => letter,
-        '＂' => letter,
         '！'..='～' => char::from((u32::from(letter) - u32::from('！')) as u8 + b'!'),
         '\u{3000}' => ' ',
         _ => letter,
@@ -85,17 +85,16 @@ fn plain(text: &str) -> String {
 /// Removes a comment that follows an amount, as in `3 1 2  # rent`. The `#` of `Shop #2` stays.
 fn without_comment(text: &str) -> &str {
     let follows_amount = |before: &str| {
-        let before = before
-            .strip_suffix(", ")
-            .unwrap_or(before)
-            .trim_end()
-            .trim_end_matches([')', ']', '}', '"', '\'']);
+        let before = before.strip_suffix(", ").unwrap_or(before);
+        let before = before.trim_end().trim_end_matches([')', ']', '}', '"', '\'']);
         let unit = before.rsplit(|letter: char| letter.is_ascii_digit()).next().unwrap_or_default();
         unit.len() < before.len() && (unit.is_empty() || Currencies::of(unit).is_some())
     };
     let comment = text.find('#').map(|start| text.split_at(start)).filter(|(before, comment)| {
         let is_quoted = before.matches('"').count() % 2 == 1;
-        follows_amount(before) && !is_quoted && !comment[1..].starts_with(char::is_numeric)
+        let is_cell = comment[1..].starts_with(char::is_numeric)
+            || comment.split([' ', '\t', ',', ';']).take(1).any(is_error_value);
+        follows_amount(before) && !is_quoted && !is_cell
     });
     comment.map_or(text, |(before, _)| before.trim_end())
 }
@@ -179,11 +178,11 @@ fn cleaned(cell: &str) -> String {
     let cell = cell.trim();
     let cell = cell.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(cell);
     // NumPy writes 10 as `1.000000000000000000e+01`. A spreadsheet's `1.23E+11` has lost digits.
-    let has_all_digits = cell.split_once("e+").is_some_and(|(digits, _)| digits.len() == 20);
+    let has_all_digits = cell.split_once(['e', 'E']).is_some_and(|(digits, power)| {
+        power.starts_with('+') && power.parse().is_ok_and(|power: usize| digits.len() > power + 1)
+    });
     match cell.parse::<f64>() {
-        Ok(number) if has_all_digits && number < 1e15 && number.fract() == 0.0 => {
-            (number as u64).to_string()
-        }
+        Ok(number) if has_all_digits && number < 1e15 => number.to_string(),
         _ => cell.split_whitespace().collect::<Vec<_>>().join(" "),
     }
 }

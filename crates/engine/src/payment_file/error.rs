@@ -8,9 +8,10 @@ use raftbank_bank::bank::history::HistoryError;
 use raftbank_bank::base::{MAX_CLIENTS, quote};
 use raftbank_text::thousands;
 
+pub(super) type Result<T, E = Problem> = std::result::Result<T, E>;
+
 /// The reason why a file of payments cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum PaymentFileError {
     #[error(transparent)]
     List(#[from] HistoryError),
@@ -18,21 +19,13 @@ pub enum PaymentFileError {
     Empty,
     #[error("line {line}: a file has at most {} payments", thousands(MAX_PAYMENTS as u64))]
     TooMany { line: usize },
-    #[error(transparent)]
-    Line(LineError),
+    #[error("line {line}, '{text}': {problem}")]
+    Line { line: usize, text: String, problem: Problem },
 }
 
-/// A line that cannot be read.
+/// The reason why a line cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}, '{text}': {problem}")]
-pub struct LineError {
-    line: usize,
-    text: String,
-    problem: Problem,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(super) enum Problem {
+pub enum Problem {
     #[error("it is longer than {} bytes", thousands(LINE_BYTES_MAX as u64))]
     LongLine,
     #[error("a quote opens here, and takes in the lines below: close it or remove it")]
@@ -114,6 +107,8 @@ pub(super) enum Problem {
          digits only, such as 1000"
     )]
     AmbiguousAmount(String),
+    #[error("the amount '{0}' may be rounded: write all its digits")]
+    Rounded(String),
     #[error("the file has two currencies, {0} and {1}, and the bank has one: convert the amounts")]
     TwoCurrencies(String, String),
 }
@@ -121,6 +116,6 @@ pub(super) enum Problem {
 impl Problem {
     pub(super) fn at(self, line: &Line) -> PaymentFileError {
         let text = quote(line.written.trim());
-        PaymentFileError::Line(LineError { line: line.number, text, problem: self })
+        PaymentFileError::Line { line: line.number, text, problem: self }
     }
 }

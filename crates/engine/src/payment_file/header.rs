@@ -7,7 +7,7 @@ use super::currency::Currencies;
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Column {
+pub enum Column {
     Payer,
     Receiver,
     Amount,

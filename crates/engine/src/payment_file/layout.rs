@@ -8,7 +8,8 @@ use super::header::{self, COLUMNS};
 use raftbank_bank::base::quote;
 
 /// The number of lines in which the header is sought, and the number that choose the separator.
-pub(super) const LEADING_LINES: usize = 50;
+/// Comments do not count.
+const LEADING_LINES: usize = 50;
 
 /// The cells of a payer, a receiver and an amount.
 pub(super) type Cells<'a> = [&'a str; 3];
@@ -31,7 +32,8 @@ pub(super) fn header_positions(row: &Row) -> Option<[usize; 3]> {
 impl<'a> Layout<'a> {
     pub(super) fn of(lines: &'a [Line<'a>]) -> Self {
         let leading = |lines: &'a [Line<'a>], separator| {
-            cells::rows(&lines[..lines.len().min(LEADING_LINES)], separator)
+            let mut counted = (0..lines.len()).filter(|position| !lines[*position].has_hash());
+            cells::rows(&lines[..counted.nth(LEADING_LINES).unwrap_or(lines.len())], separator)
         };
         // A sentence may have the three names too, but more words than the line below it.
         let is_sentence = |row: &Row| {

@@ -30,7 +30,8 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-pub use error::{LineError, PaymentFileError};
+pub use error::{PaymentFileError, Problem};
+pub use header::Column;
 
 use crate::scenario::{Block, Condition, Opening, PATIENCE, Scenario, Statement};
 use raftbank_bank::bank::Operation;
@@ -86,11 +87,6 @@ pub fn read_opening(text: &str) -> Result<Reading, PaymentFileError> {
         return Err(HistoryError::TooManyLines.into());
     }
     table::read(&text)
-}
-
-/// Reads a file of payments, and returns [its scenario](Reading::scenario).
-pub fn translate(text: &str, config: Config) -> Result<Scenario, PaymentFileError> {
-    read(text)?.scenario(config)
 }
 
 impl Reading {

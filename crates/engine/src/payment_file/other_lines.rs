@@ -6,21 +6,17 @@
 use super::accounts::{Accounts, is_number, of_bank};
 use super::amount;
 use super::cells::{self, Line, Row, Separator};
-use super::error::Problem;
+use super::error::{Problem, Result};
 use super::header::{COLUMNS, Column};
 use super::layout::Layout;
 use crate::scenario::statement::statements;
 use raftbank_bank::base::{ServerId, quote};
 
 /// The words that begin a row of totals.
-const TOTALS: &str = "total totals grand sum summe gesamt totale totaal итого 合计 合計";
+const TOTALS: &str = "total totals subtotal grand sum summe gesamt totale totaal итого 合计 合計";
 
 /// The words that a comment has, and that head no column.
 const PROSE: &str = "the my our some of for and in is are this payments transfers test example";
-
-/// The words of a status that says that no money has moved.
-pub(super) const UNPAID: &str =
-    "failed cancelled canceled declined rejected reversed refunded void";
 
 /// Whether a word is in a list, whatever its case and the marks around it are.
 pub(super) fn is_among(list: &str, word: &str) -> bool {
@@ -29,15 +25,15 @@ pub(super) fn is_among(list: &str, word: &str) -> bool {
 }
 
 /// Fails if a line above the payments may be a payment itself, or a header that orders them.
-pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Result<(), Problem> {
+pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Result<()> {
     let (line, words) = (row.line(), row.line().words());
-    let is_typed = || !is_number(words[1]) && !is_sentence(words[0], words[1]);
+    let is_typed = words.len() > 2 && !is_number(words[1]) && !is_sentence(words[0], words[1]);
     if is_statement(line) {
         return Err(Problem::Statement);
     }
     if layout.header.is_some() {
         let is_known = |[from, to, _]: [&str; 3]| names.knows(from) && names.knows(to);
-        let is_row = layout.payment(row).is_some() && (row.is_delimited() || is_typed());
+        let is_row = layout.payment(row).is_some() && (row.is_delimited() || is_typed);
         let is_payment = is_row || layout.typed_payment(row).is_some_and(is_known);
         return if is_payment && !line.has_hash() { Err(Problem::AboveHeader) } else { Ok(()) };
     }
@@ -51,7 +47,7 @@ pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Resul
     let may_be_payment = (has_name && line.content.contains(char::is_numeric))
         || begins_with(2)
         || words.iter().all(|word| is_number(word))
-        || (layout.typed_payment(row).is_some() && is_typed());
+        || (layout.typed_payment(row).is_some() && is_typed);
     if may_be_payment && !line.has_hash() {
         amount::read(layout.cells(row)?[Column::Amount as usize])?;
         return Err(Problem::Doubtful);
@@ -87,7 +83,7 @@ fn names_other_order(words: &[&str]) -> bool {
 }
 
 /// Whether a line is a comment. One that begins with a name of the file, such as `#1002`, is none.
-pub(super) fn is_comment(row: &Row, names: &Accounts) -> Result<bool, Problem> {
+pub(super) fn is_comment(row: &Row, names: &Accounts) -> Result<bool> {
     let (cells, text) = (row.filled(), row.line().text());
     let is_of_payment = |cell: &&str| amount::is_numeric(cell) || names.count(cell) > 0;
     let may_be_row = row.cells.len() >= 3
@@ -111,7 +107,8 @@ pub(super) fn is_doubtful(row: &Row, rest: &[Row], layout: &Layout, names: &Acco
     let Some([from, to, number]) = layout.payment(row) else { return false };
     let mut payers = rest.iter().filter_map(|row| layout.payment(row)).map(|[from, ..]| from);
     let is_spaced = |row: &Row| row.line().content.contains(", ");
-    if !row.is_delimited() && of_bank(to).is_none() && is_sentence(from, to) {
+    let (first, second) = (&row.cells[0], &row.cells[1]);
+    if !row.is_delimited() && of_bank(second).is_none() && is_sentence(first, second) {
         true
     } else if row.filled() == ["0", "1", "2"] {
         payers.next().is_some_and(|payer| !is_number(payer))
@@ -139,12 +136,7 @@ pub(super) fn says_total(row: &Row, layout: &Layout) -> bool {
 }
 
 /// Whether a row is a total of payments with this sum. Fails if it may be one, but is not sure to be.
-pub(super) fn is_total(
-    row: &Row,
-    sum: u64,
-    layout: &Layout,
-    names: &Accounts,
-) -> Result<bool, Problem> {
+pub(super) fn is_total(row: &Row, sum: u64, layout: &Layout, names: &Accounts) -> Result<bool> {
     // Beside the sum, `1,000` is no longer ambiguous.
     let is_sum = |cell: &str| match amount::read(cell.trim_matches('*')) {
         Err(Problem::AmbiguousAmount(_)) => amount::read(&cell.replace(['.', ','], "")) == Ok(sum),
@@ -159,11 +151,9 @@ pub(super) fn is_total(
     };
     let may_be_total = parties.iter().all(is_new)
         && cells.iter().chain(&row.line().words()).any(|cell| is_sum(cell));
-    match says_total(row, layout) {
+    match says_total(row, layout) || (cells.len() == 1 && is_sum(cells[0])) {
         true if !may_be_total => Err(Problem::WrongTotal(sum)),
-        false if may_be_total && !(cells.len() == 1 && is_sum(cells[0])) => {
-            Err(Problem::MayBeTotal)
-        }
+        false if may_be_total => Err(Problem::MayBeTotal),
         _ => Ok(may_be_total),
     }
 }

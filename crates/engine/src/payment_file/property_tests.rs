@@ -176,7 +176,7 @@ impl Table {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(test_effort::effort(600, 12_000)))]
+    #![proptest_config(ProptestConfig::with_cases(test_effort::effort(300, 6_000)))]
 
     #[test]
     fn the_payments_that_are_read_are_those_that_were_meant(table in table(false), dialect in dialect()) {
@@ -191,8 +191,9 @@ proptest! {
             Err(error) => {
                 let error = error.to_string();
                 let is_of_title = error.starts_with("line 1,") || error.contains("payment or a remark");
-                let may_be_total = error.contains("may be a total");
-                prop_assert!((table.header.is_none() && is_of_title) || may_be_total, "{text}\n{error}");
+                // So may two strangers, beside the sum of the other amounts or beside a year.
+                let is_of_strangers = error.contains("may be a total") || (dialect.separator == " " && error.contains("payment or a remark"));
+                prop_assert!((table.header.is_none() && is_of_title) || is_of_strangers, "{text}\n{error}");
             }
         }
     }

@@ -1,12 +1,12 @@
 //! Reads the payments of a table, and notes how it was read.
 
 use super::accounts::{Accounts, is_number, key, of_bank};
-use super::cells::{self, Line, Row, Separator};
+use super::cells::{self, Row, Separator};
 use super::currency::Currencies;
-use super::error::{PaymentFileError, Problem};
+use super::error::{PaymentFileError, Problem, Result};
 use super::header::{self, COLUMNS, Column};
-use super::layout::{Cells, LEADING_LINES, Layout, header_positions};
-use super::other_lines::{self as other, UNPAID};
+use super::layout::{Cells, Layout, header_positions};
+use super::other_lines as other;
 use super::{MAX_PAYMENTS, Reading, amount};
 use raftbank_bank::bank::history::Payment;
 use raftbank_bank::base::quote;
@@ -14,6 +14,12 @@ use raftbank_text::{list, plural};
 
 /// The most lines that are not blank. It leaves room for comments beside each payment.
 const LINES_MAX: usize = 3 * MAX_PAYMENTS;
+
+/// The number of lines that tell a list of payments from another file.
+const LINES_SAMPLED: usize = 300;
+
+/// The words of a status that says that no money has moved.
+const UNPAID: &str = "failed cancelled canceled declined rejected reversed refunded void";
 
 /// The rows below a table's title, as far as they have been read.
 struct Body<'a> {
@@ -44,7 +50,8 @@ pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
         Body { layout, names, payments: vec![], sum: 0, total: None, currencies: vec![] };
     let (titles, rows) = body.split(&rows);
     for title in titles.iter().rev() {
-        other::check_title(title, layout, names).map_err(|problem| problem.at(title.line()))?;
+        let checked = body.check_quotes(title).and(other::check_title(title, layout, names));
+        checked.map_err(|problem| problem.at(title.line()))?;
     }
     for (position, row) in rows.iter().enumerate() {
         body.add(row, &rows[position + 1..]).map_err(|problem| problem.at(row.line()))?;
@@ -60,20 +67,19 @@ pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
     };
     let mut payments = Vec::new();
     for &(row, [from, to, _], amount) in &body.payments {
-        match (account(from), account(to)) {
-            (Err(problem), _) | (_, Err(problem)) => return Err(problem.at(row.line())),
-            (Ok(from), Ok(to)) if from == to => return Err(Problem::ToOneself.at(row.line())),
-            (Ok(from), Ok(to)) => {
-                payments.push(Payment { line: row.line().number, from, to, amount })
-            }
+        let at = |problem: Problem| problem.at(row.line());
+        let (from, to) = (account(from).map_err(at)?, account(to).map_err(at)?);
+        if from == to {
+            return Err(at(Problem::ToOneself));
         }
+        payments.push(Payment { line: row.line().number, from, to, amount });
     }
     Ok(Reading { payments, notes: accounts.note().into_iter().chain(body.notes(titles)).collect() })
 }
 
 /// Whether a text begins like a table of payments. It may still have wrong lines.
 pub(super) fn resembles_payments(text: &str) -> bool {
-    let lines: Vec<_> = cells::lines(text).take(LEADING_LINES).flatten().collect();
+    let lines: Vec<_> = cells::lines(text).take(LINES_SAMPLED).flatten().collect();
     let layout = Layout::of(&lines);
     let mut rows = cells::rows(&lines, layout.separator);
     rows.retain(|row| !row.line().has_hash());
@@ -93,7 +99,8 @@ impl<'a> Body<'a> {
     fn split(&self, rows: &'a [Row<'a>]) -> (&'a [Row<'a>], &'a [Row<'a>]) {
         if let Some(header) = &self.layout.header {
             let above = rows.partition_point(|row| row.line().number < header.line().number);
-            return (&rows[..above], rows.get(above + 1..).unwrap_or_default());
+            let below = rows.partition_point(|row| row.line().number <= header.line().number);
+            return (&rows[..above], &rows[below..]);
         }
         // Without any payment, the error is for the first row that has a digit.
         let first = |is_row: &dyn Fn(&Row) -> bool| {
@@ -113,7 +120,7 @@ impl<'a> Body<'a> {
     }
 
     /// Reads a row, which has these rows below it.
-    fn add(&mut self, row: &'a Row<'a>, below: &[Row]) -> Result<(), Problem> {
+    fn add(&mut self, row: &'a Row<'a>, below: &[Row]) -> Result<()> {
         let Self { layout, names, .. } = *self;
         let typed = self.typed(row);
         if layout.payment(row).is_none()
@@ -122,9 +129,7 @@ impl<'a> Body<'a> {
             // Two files that were joined repeat their header.
             return if positions == layout.positions { Ok(()) } else { Err(Problem::SecondHeader) };
         }
-        if row.lines.len() > 1 {
-            self.check_quotes(row)?;
-        }
+        self.check_quotes(row)?;
         if other::is_comment(row, names)? {
             return Ok(());
         }
@@ -145,71 +150,62 @@ impl<'a> Body<'a> {
         let cells @ [.., written] = typed.map_or_else(|| layout.cells(row), Ok)?;
         let amount = amount::read(written)?;
         self.add_currency(amount::currency(written))?;
-        if let Some(header) = layout.header.as_ref().filter(|_| typed.is_none()) {
-            self.check_other_columns(row, header, below.first())?;
-        }
+        self.check_other_columns(row, below.first())?;
         self.sum = self.sum.saturating_add(amount);
         self.payments.push((row, cells, amount));
         Ok(())
     }
 
     /// Fails if a stray quote has made one cell of several lines. Only a memo may run over them.
-    fn check_quotes(&self, row: &Row) -> Result<(), Problem> {
-        let is_whole = |cell: &str| row.lines.iter().any(|line| line.content.contains(cell));
-        let payment =
-            self.layout.payment(row).filter(|cells| cells.iter().all(|cell| is_whole(cell)));
-        // One of its lines may be a payment by itself, if the memo comes first or last.
+    fn check_quotes(&self, row: &Row) -> Result<()> {
+        if row.lines.len() == 1 {
+            return Ok(());
+        }
+        let is_cut = |cell: &str| !row.lines.iter().any(|line| line.content.contains(cell));
+        let payment = self.layout.payment(row).filter(|_| !row.line().has_hash());
+        // One of a payment's lines may be a payment by itself, if the memo comes first or last.
         let alone = row.lines.chunks(1).flat_map(|line| cells::rows(line, row.separator));
-        let mut payments = alone.filter(|row| self.layout.payment(row).is_some());
-        let is_one = payment.is_some() && !row.line().has_hash() && payments.nth(1).is_none();
-        if is_one { Ok(()) } else { Err(Problem::OpenQuote) }
+        let count = alone.filter(|row| self.layout.payment(row).is_some()).take(2).count();
+        let is_open = payment.map_or(count > 0, |cells| count > 1 || cells.into_iter().any(is_cut));
+        if is_open { Err(Problem::OpenQuote) } else { Ok(()) }
     }
 
     /// Fails if a column that is skipped changes the payment: by a second currency, a status, or the
     /// rest of its amount.
-    fn check_other_columns(
-        &mut self,
-        row: &'a Row,
-        header: &'a Row,
-        next_row: Option<&Row>,
-    ) -> Result<(), Problem> {
-        let (layout, of_amount) = (self.layout, self.layout.positions[Column::Amount as usize]);
+    fn check_other_columns(&mut self, row: &'a Row, next_row: Option<&Row>) -> Result<()> {
+        let Layout { header: Some(header), positions, .. } = self.layout else { return Ok(()) };
+        let of_amount = positions[Column::Amount as usize];
         self.add_currency(header::currency(&header.cells[of_amount]))?;
-        for (position, (cell, heading)) in row.cells.iter().zip(&header.cells).enumerate() {
-            // `Ann,Ben,1,500` has its cells if a memo may be left out. A column of fees has only numbers.
-            let lacks_number = |other: &Row| {
-                let has_number =
-                    other.cells.get(position).is_some_and(|cell| amount::is_numeric(cell));
-                !has_number && layout.payment(other).is_some()
-            };
-            let mut neighbours =
-                self.payments.last().map(|(row, ..)| *row).into_iter().chain(next_row);
-            let may_be_rest = position == of_amount + 1
-                && row.separator == Separator::COMMA
-                && is_number(cell)
-                && matches!(cell.len(), 2 | 3);
-            if layout.positions.contains(&position) || cell.is_empty() {
-                continue;
-            } else if may_be_rest
-                && (cell.starts_with('0') || heading.is_empty() || neighbours.any(lacks_number))
-            {
-                return Err(Problem::SplitAmount);
-            } else if other::is_among(UNPAID, cell) {
+        let cells = row.cells.iter().zip(&header.cells).enumerate();
+        for (_, (cell, heading)) in cells.filter(|(at, _)| !positions.contains(at)) {
+            if other::is_among(UNPAID, cell) {
                 return Err(Problem::Unpaid(quote(cell)));
-            } else if Currencies::of(cell).is_some() || heading.eq_ignore_ascii_case("currency") {
-                self.add_currency(Some(cell))?;
             }
+            let is_currency =
+                Currencies::of(cell).is_some() || other::is_among("currency", heading);
+            self.add_currency((is_currency && !cell.is_empty()).then_some(cell))?;
         }
-        Ok(())
+
+        // `Ann,Ben,1,500` has its cells if a memo may be left out. A column of fees has only numbers.
+        let next = |row: &Row| row.cells.get(of_amount + 1).cloned().unwrap_or_default();
+        let lacks_number =
+            |row| self.layout.payment(row).is_some() && !amount::is_numeric(&next(row));
+        let mut neighbours = self.payments.last().map(|(row, ..)| *row).into_iter().chain(next_row);
+        let rest = next(row);
+        let may_be_rest = row.separator == Separator::COMMA && is_number(&rest) && rest.len() > 1;
+        let is_odd =
+            rest.starts_with('0') || next(header).is_empty() || neighbours.any(lacks_number);
+        let is_split =
+            may_be_rest && is_odd && rest.len() < 4 && !positions.contains(&(of_amount + 1));
+        if is_split { Err(Problem::SplitAmount) } else { Ok(()) }
     }
 
-    fn add_currency(&mut self, currency: Option<&'a str>) -> Result<(), Problem> {
-        let Some(new) = currency.filter(|new| !self.currencies.contains(new)) else {
-            return Ok(());
-        };
-        let other = self.currencies.iter().find(|known| !Currencies::agree(known, new));
-        other.map_or(Ok(()), |known| Err(Problem::TwoCurrencies(quote(known), quote(new))))?;
-        self.currencies.push(new);
+    fn add_currency(&mut self, currency: Option<&'a str>) -> Result<()> {
+        if let Some(new) = currency.filter(|new| !self.currencies.contains(new)) {
+            let other = self.currencies.iter().find(|known| !Currencies::agree(known, new));
+            other.map_or(Ok(()), |known| Err(Problem::TwoCurrencies(quote(known), quote(new))))?;
+            self.currencies.push(new);
+        }
         Ok(())
     }
 
@@ -226,14 +222,14 @@ impl<'a> Body<'a> {
             let verb = plural(skipped.len(), "column is", "columns are");
             notes.push(format!("{} {verb} skipped: {}.", skipped.len(), list(&skipped)));
         }
-        let note =
-            |line: &&Line| format!("Line {} is skipped: '{}'.", line.number, quote(line.text()));
-        match &Vec::from_iter(titles.iter().map(Row::line).filter(|line| !line.has_hash()))[..] {
-            [first, _, .., last] => {
-                notes.push(format!("Lines {} to {} are skipped.", first.number, last.number))
-            }
-            titles => notes.extend(titles.iter().map(note)),
-        }
+        let mut titles = titles.iter().map(Row::line).filter(|line| !line.has_hash());
+        let (first, last) = (titles.next(), titles.next_back());
+        notes.extend(
+            first.map(|line| format!("Line {} is skipped: '{}'.", line.number, quote(line.text()))),
+        );
+        notes.extend(
+            last.map(|line| format!("So is the title below it, up to line {}.", line.number)),
+        );
         notes.extend(self.total.map(|line| format!("Line {line} is skipped: it is the total.")));
         notes
     }

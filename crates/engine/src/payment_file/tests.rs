@@ -12,7 +12,7 @@ fn each_payment_is_mined_in_order_and_the_run_ends_with_the_balances() {
         ("A B 70\nA C 70\nB A 10", 3, "Alice 40, Bob 160, Carol 100, total"),
         ("A B 100\nB D 200", 2, "Alice 0, Bob 0, Carol 100, Dave 300, total"),
     ] {
-        let scenario = translate(text, Config::default()).unwrap();
+        let scenario = read(text).unwrap().scenario(Config::default()).unwrap();
         assert_eq!(scenario.claim.contains("count from 0"), text.starts_with('0'));
         let (transcripts, end) = play_exactly(&scenario).unwrap();
         let last = transcripts[0].last().unwrap();
@@ -169,6 +169,7 @@ fn a_line_that_may_be_a_payment_is_never_skipped() {
     }
     assert_refused("Ann,Ben,5\nFrom,To,Amount\nCy,Di,3", 1, "above the header");
     assert_refused("From,To,Amount\nA,B,1\nTo,From,Amount\nA,B,1", 3, "second header");
+    assert_refused("\"My list\nAlice,Bob,1\nBob,\"Carol\",2\nCarol,Bob,3", 1, "a quote");
     assert_refused("Lab,Ann,\nAnn,Ben,5", 1, "which column is which");
     assert_refused("Ann Ben10\nAnn,Ben,5", 1, "something is missing");
     assert_refused("From,To,Amount,Memo\nA,B,1,\"Rent\nB,C,2,Tea\nC,A,3,5\" nails", 2, "a quote");
@@ -178,6 +179,8 @@ fn a_line_that_may_be_a_payment_is_never_skipped() {
 fn a_line_with_a_hash_is_a_comment_only_if_it_cannot_be_a_row() {
     assert_eq!(played("From,To,Amount\nShop,#1002,10\n#1002,Shop,5"), "Alice Bob 10; Bob Alice 5");
     assert_eq!(played("From,To,Amount\n\"#1001\",Ann,10"), "Alice Bob 10");
+    let licence = "# Some words of a licence.\n".repeat(100);
+    assert_eq!(played(&format!("{licence}to,from,amount\nB,A,1")), "Alice Bob 1");
     assert_eq!(played("# The payments\n# A,B,9\nA,B,1\n# B,A,9\n#later"), "Alice Bob 1");
     assert_refused("From,To,Amount\nAnn,Ben,1\n#1001,Ann,10", 3, "a payment or a comment");
     assert_refused("A,B,1\n#A,B,9", 2, "a payment or a comment");
@@ -199,6 +202,7 @@ fn a_title_or_a_total_never_pays() {
         ("0,1,2\nAlice,Bob,5", 1, "a payment or a remark"),
         ("Aufgabe 3 2026\nAnn Ben 5\nBen Ann 2", 1, "missing value"),
         ("Ann,Ben,5\nBen,Ann,2\nTotal,,8", 3, "lacks the sum of the payments above, 7"),
+        ("Ann,Ben,5\nSubtotal,May,5\nAnn,Ben,2\nSubtotal,June,2", 4, "looks like a total"),
         ("Ann,Ben,5\nTotal,Ann,5", 2, "looks like a total"),
         ("Ann,Ben,5\nBen,Ann,2\nRazem,wszystko,7", 3, "may be a total"),
         ("Ann,Ben,5\nBen,Ann,2\nCy,,7", 3, "may be a total"),
@@ -281,6 +285,7 @@ fn a_formatted_amount_is_read_if_it_is_whole() {
         ("1,000,000", 1_000_000),
         ("1000.000", 1000),
         ("007", 7),
+        ("1.2E+01", 12),
         ("10,- €", 10),
         ("CHF 10.–", 10),
         ("₹ 1,00,000.00", 100_000),
@@ -308,7 +313,7 @@ fn a_formatted_amount_is_read_if_it_is_whole() {
         ("10-", "negative"),
         ("0.00", "zero"),
         ("10%", "not a number"),
-        ("1.00E+03", "not a number"),
+        ("1.00E+03", "rounded"),
         ("1,2,3", "not a number"),
         ("10k", "not a number"),
         ("18446744073709551616", "too large"),
