@@ -10,7 +10,7 @@
     const cause = event.reason ?? event.error ?? event.message;
     status.setAttribute("role", "alert");
     status.textContent =
-      "The bank could not open. Load the page again; it needs Chrome 117, Firefox 121, Safari 16.4 " +
+      "The bank could not open. Load the page again; it needs Chrome 117, Firefox 126, Safari 16.4 " +
       "or later, and a web server (opened as a file it cannot start).";
     details.hidden = false;
     details.textContent = String(cause ?? "A part of the page could not be loaded.");
