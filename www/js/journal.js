@@ -7,8 +7,6 @@ window.raftbankJournal = (() => {
   const { result, connect, inTime } = window.raftbankIndexedDb;
   /** @type {IDBDatabase} */
   let database;
-  /** @type {Promise<unknown>} */
-  let written = Promise.resolve();
 
   /** @type {<T>(query: (store: IDBObjectStore) => IDBRequest<T>) => Promise<T>} */
   const read = (query) => {
@@ -35,9 +33,8 @@ window.raftbankJournal = (() => {
     read: (after) => inTime(read((store) => store.getAll(IDBKeyRange.lowerBound(after, true)))),
 
     // Writes what localStorage holds now under these keys, or begins anew with all that is the bank's.
-    // Resolves once the batch before is on the disk: two are on their way at most.
+    // Resolves once this batch is on the disk. If it fails, the journal is as it was before.
     async write(number, since, keys) {
-      const writer = localStorage.getItem("raftbank-writer");
       const all = keys ?? Object.keys(localStorage).filter((key) => key.startsWith("raftbank/"));
       const batch = [!keys, ...all.flatMap((key) => [key, localStorage.getItem(key)])];
       const transaction = database.transaction("journal", "readwrite", { durability: "strict" });
@@ -47,19 +44,10 @@ window.raftbankJournal = (() => {
       store.put([number, since, Date.now()], 0);
       // It need not wait for the page, which may be about to go.
       transaction.commit?.();
-      const before = written;
-      written = new Promise((resolve, reject) => {
+      return new Promise((resolve, reject) => {
         transaction.oncomplete = resolve;
-        transaction.onabort = () => {
-          reject(transaction.error);
-          // The journal may be another tab's by now: see crates/ui/src/runtime/driver/storage/fence.rs.
-          if (localStorage.getItem("raftbank-writer") !== writer) return;
-          // Without this batch those after it are worth nothing.
-          database.transaction("journal", "readwrite").objectStore("journal").clear();
-        };
+        transaction.onabort = () => reject(transaction.error);
       });
-      written.catch(() => {}); // The next one tells.
-      return before;
     },
   };
 })();

@@ -6,7 +6,11 @@
   if (!boot || !app) return;
   /** @param {string} picture */
   const show = (picture) => boot.querySelectorAll(".diagram-pane").forEach((it) => (it.innerHTML = picture));
-  const page = new MutationObserver(() => (page.disconnect(), boot.remove()));
+  const page = new MutationObserver(() => {
+    if (!app.firstElementChild) return; // The first picture waits for the journal.
+    page.disconnect();
+    boot.remove();
+  });
   page.observe(app, { childList: true });
   // What an address asks for is not what was left, and a frame in another page keeps nothing.
   if (/[#&](run|lesson|view)=/.test(location.hash)) return show("");

@@ -18,8 +18,8 @@
 //!
 //! # Caveats
 //!
-//! - Changes in the batch that was being written are lost, even if the page showed them as
-//!   committed; see `docs/limits.md`.
+//! - Changes in the batch that was being written are lost, so the page draws them only once that
+//!   batch is flushed.
 //! - Deleting everything while no page is open, within the bank's first minute, looks like a crash
 //!   before the first flush. The bank is then restored.
 

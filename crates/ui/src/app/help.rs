@@ -82,10 +82,11 @@ pub(crate) fn shortcuts(send: &Callback<Command>) -> Html {
 }
 
 pub(crate) fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
-    let saving = match status.advice() {
-        Some(advice) => format!("What you see is not saved. {advice}"),
-        None => "Your bank is saved in this browser. If the browser crashes, the payments of its \
-                 last instant can be lost."
+    let saving = match (status, status.advice()) {
+        (SaveStatus::AtRisk(_), Some(advice)) => advice.to_owned(),
+        (_, Some(advice)) => format!("What you see is not saved. {advice}"),
+        (_, None) => "Your bank is saved in this browser. A payment that you see as committed \
+                      survives a browser crash."
             .to_owned(),
     };
     let body = html! {

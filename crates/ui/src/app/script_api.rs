@@ -127,10 +127,7 @@ fn json_of(value: &JsValue) -> Option<String> {
 
 impl Runtime {
     fn state(&self) -> Result<JsValue, JsValue> {
-        let state = self.with(|driver| {
-            let controller = &driver.controller;
-            state(controller.branches(), controller.session.status().is_saved())
-        });
+        let state = self.with(|driver| state(driver.controller.branches(), driver.says_saved()));
         to_js(&state.ok_or_else(stopped)?)
     }
 

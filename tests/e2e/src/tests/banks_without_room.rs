@@ -11,14 +11,15 @@ use super::storage::FILL_STORAGE;
 use e2e::Page;
 use serde_json::json;
 
-/// Presses *Start again*, which must be refused for this reason, and pays 5 in a bank in memory.
-async fn start_again_in_memory(page: &Page, reason: &str) {
+/// Presses *Start again*, which must be refused for this reason and leave the status as it is. Then
+/// pays 5 in a bank in memory.
+async fn start_again_in_memory(page: &Page, reason: &str, status: &str) {
     let sidebar = page.sidebar();
     open_settings(page).await;
     sidebar.button("Start again").click().await;
     sidebar.shows("nothing was changed").await;
     sidebar.shows(reason).await;
-    expect_status(page, "Saved").await;
+    expect_status(page, status).await;
     let file = page.download(&sidebar.named("Download your bank")).await;
     assert!(file.text.contains("raftbank/S1/block/2"), "{}", file.text);
 
@@ -30,7 +31,7 @@ async fn start_again_in_memory(page: &Page, reason: &str) {
 pub(crate) async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
     pay(page, 30).await;
     assert_eq!(page.run(FILL_STORAGE, vec![]).await, true);
-    start_again_in_memory(page, "no room").await;
+    start_again_in_memory(page, "no room", "Saved").await;
 
     page.run("localStorage.removeItem('filler')", vec![]).await;
     page.sidebar().button("Keep this one").click().await;
@@ -47,16 +48,18 @@ pub(crate) async fn starting_again_without_indexed_db_loses_nothing(page: &Page)
           return put.apply(this, all);
         }";
     page.run(full, vec![]).await;
-    start_again_in_memory(page, "is full").await;
+    start_again_in_memory(page, "is full", "Saved").await;
     page.sidebar().button("Leave").click().await;
     reload_to(page, 70).await;
 
     let block = "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); }";
     let blocked = page.add_init_script(block).await;
-    reload_to(page, 70).await;
+    page.reload().await;
+    page.set_real_time_speed().await;
+    super::released::wait_for_alice_balance(page, 70).await;
     open_list(page).await;
     page.sidebar().shows("This browser blocks IndexedDB").await;
-    start_again_in_memory(page, "blocks IndexedDB").await;
+    start_again_in_memory(page, "blocks IndexedDB", "At risk").await;
     page.sidebar().button("Leave").click().await;
     page.remove_init_script(blocked).await;
     reload_to(page, 70).await;

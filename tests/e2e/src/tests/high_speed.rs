@@ -86,27 +86,6 @@ pub(crate) async fn half_a_batch_of_writes_is_rolled_back(page: &Page) {
     assert!(recover(page).await + 5 >= shown);
 }
 
-/// A frame at top speed is longer than the journal's delay, so its writes must not wait for a timer.
-pub(crate) async fn a_long_frame_goes_to_the_journal_before_it_is_drawn(page: &Page) {
-    // The first write stalls, which makes the frame long on every machine.
-    const WATCH: &str = "
-        const [store, write, calls] = [Storage.prototype.setItem, raftbankJournal.write, []];
-        raftbankJournal.write = (...batch) => (calls.push('journal'), write(...batch));
-        return new Promise((done) => {
-          Storage.prototype.setItem = function (key, value) {
-            store.call(this, key, value);
-            if (!key.startsWith('raftbank/')) return;
-            Storage.prototype.setItem = store;
-            setTimeout(() => done([...calls, 'next task']));
-            for (const start = performance.now(); performance.now() < start + 60; );
-          };
-          raftbank.run(2000);
-        })";
-    start_load(page).await;
-    wait_for_the_journal(page).await;
-    assert_eq!(page.run(WATCH, vec![]).await, json!(["journal", "next task"]));
-}
-
 pub(crate) async fn a_full_storage_stops_servers_at_top_speed(page: &Page) {
     start_load(page).await;
     page.run(FILL_STORAGE, vec![]).await;

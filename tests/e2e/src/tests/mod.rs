@@ -13,6 +13,7 @@ mod cleared_storage;
 mod clients;
 mod clock;
 mod compare;
+mod durability;
 mod faults;
 mod finder;
 mod first_minute;
@@ -227,6 +228,9 @@ pub(crate) const TESTS: &[Test] = tests![
     recovery::the_journal_restores_what_local_storage_lost [Mission],
     recovery::a_broken_bank_is_rebuilt,
     recovery::a_killed_browser_loses_nothing,
+    durability::a_commit_is_drawn_only_once_it_is_flushed,
+    durability::a_stalled_journal_is_reported_and_stops_nothing,
+    durability::a_failed_journal_is_reported_and_keeps_what_was_drawn,
     recovery::an_engine_panic_loses_nothing,
     recovery::a_trap_is_reported,
     banks::released_banks_stay_in_the_list [Firefox, WebKit],
@@ -261,7 +265,6 @@ pub(crate) const TESTS: &[Test] = tests![
     cleared_storage::the_journal_outlasts_a_deletion_while_the_page_is_open,
     high_speed::buffered_writes_are_stored_before_they_are_shown [Firefox, WebKit],
     high_speed::half_a_batch_of_writes_is_rolled_back,
-    high_speed::a_long_frame_goes_to_the_journal_before_it_is_drawn,
     high_speed::a_full_storage_stops_servers_at_top_speed,
     high_speed::patched_drawings_equal_new_ones [Firefox, WebKit],
     high_speed::the_controls_stay_in_place_when_the_page_falls_behind,

@@ -132,17 +132,15 @@ pub(crate) async fn a_broken_bank_is_rebuilt(page: &Page) {
     page.assert_no_violations().await;
 }
 
-/// A payment shown as committed survives killing the browser once the journal has it. At the first
-/// kill the browser has not flushed localStorage yet, and at the second it has flushed only older
-/// data.
+/// A payment shown as committed survives killing the browser. At the first kill the browser has not
+/// flushed localStorage yet, and at the second it has flushed only older data.
 pub(crate) async fn a_killed_browser_loses_nothing(page: &Page) {
     let profile = std::env::temp_dir().join(format!("raftbank-e2e-{}", std::process::id()));
     for balance in [90, 80] {
         let killed = page.open_in(&profile).await;
         killed.leader_in_real_time().await;
         killed.pay("Alice", "Bob", 10).await;
-        assert_eq!(killed.balance("Alice").await, Some(balance));
-        killed.wait_for_journal().await;
+        killed.client_card(&format!("Alice, {balance}")).appears().await;
         killed.kill().await;
     }
     let reopened = page.open_in(&profile).await;

@@ -244,6 +244,7 @@ pub(crate) async fn a_missing_journal_is_reported(page: &Page) {
     .await;
     page.reload().await;
     page.sidebar().shows("blocks IndexedDB").await;
+    super::banks::expect_status(page, "At risk").await;
     page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 10).await;
     page.reload().await;

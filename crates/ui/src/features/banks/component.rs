@@ -42,7 +42,7 @@ pub(crate) struct Context<'a> {
 pub(crate) fn panel(list: &BankList, context: &Context, send: &Callback<Command>) -> Html {
     let Context { status, notice, seed } = context;
     let headline = match status.advice() {
-        Some(advice) => format!("Not saved. {advice}"),
+        Some(advice) => format!("{}. {advice}", status.word()),
         None => "Raftbank keeps a bank that you have used until you delete it.".to_owned(),
     };
     let shows_own = list.rows.iter().any(|row| row.is_shown);

@@ -5,9 +5,11 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+mod durability;
 mod entry;
 mod status;
 
+pub(crate) use durability::Durability;
 pub(crate) use entry::NAME_MAX;
 pub(crate) use entry::{Entry, NameError, PaymentCount, checked_name};
 pub(crate) use status::SaveStatus;

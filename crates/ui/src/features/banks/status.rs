@@ -1,5 +1,6 @@
 //! The one status that says whether the browser saves what is shown.
 
+use super::durability::CrashRisk;
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::{Command, Travel};
 use raftbank_sim::sim::history::BranchId;
@@ -8,6 +9,8 @@ use raftbank_sim::sim::history::BranchId;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum SaveStatus {
     Saved,
+    /// A reload opens what is shown, but a browser crash might lose a part of it.
+    AtRisk(CrashRisk),
     /// The bank is saved, but this is another of its branches, which begin where the user acts in
     /// the past.
     Branch(BranchId),
@@ -31,10 +34,14 @@ impl SaveStatus {
     }
 
     pub(crate) fn word(&self) -> &'static str {
-        if self.is_saved() { "Saved" } else { "Not saved" }
+        match self {
+            Self::Saved => "Saved",
+            Self::AtRisk(risk) => risk.word(),
+            _ => "Not saved",
+        }
     }
 
-    /// Whether the visitor should know that nothing is saved. Nobody expects that of a lesson.
+    /// Whether the visitor should know that something is not saved. Nobody expects that of a lesson.
     pub(crate) fn is_warning(&self) -> bool {
         !matches!(self, Self::Saved | Self::Lesson)
     }
@@ -43,6 +50,7 @@ impl SaveStatus {
     pub(crate) fn advice(&self) -> Option<&'static str> {
         Some(match self {
             Self::Saved => return None,
+            Self::AtRisk(risk) => risk.advice(),
             Self::Branch(_) => "This is a branch. Continue from it to save it.",
             Self::Lesson => "This is a lesson’s bank. Leave it to return to yours.",
             Self::Example => "This is an example.",
@@ -68,6 +76,7 @@ impl SaveStatus {
     /// Returns a longer explanation, for the list of banks.
     pub(crate) fn explanation(&self) -> Option<String> {
         match self {
+            Self::AtRisk(risk) => Some(risk.explanation().to_owned()),
             Self::Storage(reason) => reason.texts().map(|(_, what, why)| format!("{what} {why}")),
             Self::Branch(_) => Some(
                 "A reload loses this branch. Going on with it adds a bank, and keeps your old one."
@@ -83,7 +92,11 @@ impl SaveStatus {
     /// Returns the button that carries out the remedy, if the page can do that.
     pub(crate) fn remedy(&self) -> Option<(&'static str, Command)> {
         Some(match self {
-            Self::Saved | Self::Example | Self::Embed | Self::Storage(Banner::Blocked) => {
+            Self::Saved
+            | Self::AtRisk(_)
+            | Self::Example
+            | Self::Embed
+            | Self::Storage(Banner::Blocked) => {
                 return None;
             }
             Self::Branch(id) => ("Continue from this branch", Command::Travel(Travel::GoOn(*id))),

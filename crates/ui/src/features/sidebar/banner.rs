@@ -184,7 +184,7 @@ impl Banner {
             ),
             Self::NoJournal => (
                 SAVED_BANK,
-                "Your bank is saved, but a browser crash can lose the last few minutes.",
+                "A browser crash can lose the last few minutes of your bank.",
                 "This browser blocks IndexedDB, or has no room in it, so it can’t keep several banks. \
                  Reloading or closing the tab loses nothing.".into(),
             ),

@@ -68,8 +68,6 @@ pub(crate) use commands::{BrowserRequest, Sequel};
 pub(crate) use lesson_loader::Start;
 pub(crate) use page::PageModel;
 pub(crate) use platform::{Effect, Platform};
-#[cfg(target_arch = "wasm32")]
-pub(crate) use playback::FAST_FORWARD_WORK_MS;
 pub(crate) use reload::SavedScreen;
 pub(crate) use sidebar::{OpenPanel, Sidebar};
 pub(crate) use sidebar_style::{NextState, SidebarStyle, TrackerRoom};

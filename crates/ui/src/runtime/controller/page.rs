@@ -157,7 +157,7 @@ impl Controller {
                 speed: run.speed,
             },
             clock_note: self.clock_note(),
-            status: self.session.status(),
+            status: self.save_status(),
             settings: Rc::new(SettingsSummary::of(world, self.session.undo_message())),
             members: members(world).all().count(),
             rules_off: rules::missing(world.config().rules).count(),
@@ -183,6 +183,14 @@ impl Controller {
         }
         self.fill_sidebar(&mut page);
         page
+    }
+
+    /// Returns the top bar's status, which is *Saved* only if a browser crash loses nothing either.
+    pub(crate) fn save_status(&self) -> SaveStatus {
+        match (self.session.status(), self.platform.durability().risk()) {
+            (SaveStatus::Saved, Some(risk)) => SaveStatus::AtRisk(risk),
+            (status, _) => status,
+        }
     }
 
     /// Returns the window's title, with the run's name and the rules that are switched off.

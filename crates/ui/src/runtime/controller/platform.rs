@@ -1,6 +1,7 @@
 //! The controller's two ways to reach the browser: a [`Platform`] for what must happen at once, and
 //! an [`Effect`] for what can wait.
 
+use crate::features::banks::Durability;
 use crate::features::sidebar::banner::Banner;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
@@ -37,6 +38,8 @@ pub(crate) trait Platform {
     fn begin_batch(&self);
     /// Stores the collected writes, or returns the banner that says why saving must stop.
     fn end_batch(&self) -> Option<Banner>;
+    /// Returns whether the stored writes would survive a browser crash.
+    fn durability(&self) -> Durability;
 
     /// Starts a new copy of the run, from which a panic can be reproduced. This cannot be an
     /// [`Effect`], because none is carried out after a panic.

@@ -26,7 +26,7 @@ const SKIP_STEPS_MAX: u32 = 5_000;
 
 /// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
 /// speed, but a press must still be answered in about a tenth of a second.
-pub(crate) const FAST_FORWARD_WORK_MS: f64 = 100.0;
+const FAST_FORWARD_WORK_MS: f64 = 100.0;
 
 /// Returns the speed that the user chose last. An embed looks the same to everybody, and ignores it.
 pub(super) fn saved_speed(platform: &dyn Platform, display: Display) -> Speed {

@@ -61,12 +61,15 @@ impl Runtime {
         self.end_of_switch(ticket.ok_or(SessionError::Cancelled)?).await
     }
 
-    /// Waits until a change of bank has ended, and returns how.
+    /// Waits until a change of bank has ended and is drawn, and returns how it ended.
     pub(super) async fn end_of_switch(&self, ticket: LoadTicket) -> Result<(), SessionError> {
         loop {
             let outcome = self.with(|driver| driver.controller.session.outcome(ticket));
             match outcome.ok_or(SessionError::Cancelled)? {
-                Some(result) => return result,
+                Some(result) => {
+                    self.wait_until_drawn().await;
+                    return result;
+                }
                 None => TimeoutFuture::new(POLL_INTERVAL_MS).await,
             }
         }

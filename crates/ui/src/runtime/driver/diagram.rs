@@ -1,6 +1,7 @@
 //! Paints the cluster diagram in each frame, and handles clicks and drags in it.
 
 use super::Driver;
+use super::gate::Drawing;
 use crate::features::diagram::Emphasis;
 use crate::model::command::DiagramCommand;
 
@@ -14,7 +15,7 @@ pub(super) enum Redraw {
 impl Driver {
     /// Repaints the diagram, and the compared branch's diagram if there is one.
     pub(super) fn paint(&mut self) {
-        if self.controller.is_diagram_replaced() {
+        if self.controller.is_diagram_replaced() || self.postpone(Drawing::Page) {
             return;
         }
         let view_state = &self.controller.diagram_view_state();
@@ -40,7 +41,7 @@ impl Driver {
 
     /// Repaints only messages and timers, not the servers.
     pub(super) fn paint_motion(&mut self) {
-        if self.controller.is_diagram_replaced() {
+        if self.controller.is_diagram_replaced() || self.postpone(Drawing::Page) {
             return;
         }
         let view_state = &self.controller.diagram_view_state();

@@ -11,13 +11,15 @@
 //!
 //! A [`Mirror`](raftbank_sim::sim::Mirror) copies the live branch's disks to the browser's
 //! storage. Data is written there, or to a buffer that is stored before the frame is drawn
-//! (`write_buffer`), before the simulated server sees its sync complete.
+//! (`write_buffer`), before the simulated server sees its sync complete. Nothing is drawn until that
+//! data is on the real disk (`gate`).
 
 mod banks;
 mod course;
 mod diagram;
 mod dispatch;
 mod downloads;
+mod gate;
 mod handover;
 mod homework;
 mod import;
@@ -72,6 +74,8 @@ pub(crate) struct Driver {
     render: Box<dyn Fn(Rc<PageModel>)>,
     /// The state that was passed last.
     shown: Option<Rc<PageModel>>,
+    /// The drawing that waits for the journal, if any.
+    postponed: Option<gate::Drawing>,
     /// The time of the last full refresh, on the browser's clock.
     refreshed_ms: f64,
     /// The window's title and the root's `data-lesson` attribute, as they were set last.
@@ -91,6 +95,9 @@ impl Runtime {
             Environment { random: Box::new(browser::random), unix_ms: Box::new(browser::unix_ms) };
         let mut session = Session::open(access, environment);
         session.run.sticky_banners.extend(banner);
+        if session.saves_live_branch() {
+            storage::copy_opened_bank();
+        }
         let driver = Driver {
             controller: Controller::new(session, display, Box::new(platform::Browser)),
             frame: None,
@@ -99,6 +106,7 @@ impl Runtime {
             painted_up_to: EventId(0),
             render: Box::new(render),
             shown: None,
+            postponed: None,
             refreshed_ms: 0.0,
             title: String::new(),
             lesson_phase: "",
@@ -120,7 +128,7 @@ impl Runtime {
         // Watch for what happens to the storage behind this tab's back.
         let handle = runtime.clone();
         storage::listen(move |event| {
-            // `with` itself checks for a deleted bank, so that event needs no handling here.
+            // `with` itself checks for a deleted bank, and draws what has waited for the journal.
             handle.with(|driver| {
                 if event == storage::Event::JournalFailed {
                     driver.controller.session.report(Banner::NoJournal);
@@ -176,6 +184,7 @@ impl Runtime {
     fn settle(&self, driver: &mut Driver) {
         loop {
             driver.controller.session.update_entry();
+            driver.draw_postponed();
             driver.carry_out_outputs(self);
             driver.carry_out_effects(self);
             driver.record_place();
@@ -186,9 +195,9 @@ impl Runtime {
         self.request_frame(driver);
     }
 
-    /// Requests an animation frame, if one is needed and none is pending.
+    /// Requests an animation frame, if one is needed, and neither a frame nor a drawing is pending.
     fn request_frame(&self, driver: &mut Driver) {
-        if driver.frame.is_none() && driver.controller.needs_frame() {
+        if driver.frame.is_none() && driver.postponed.is_none() && driver.controller.needs_frame() {
             let runtime = self.clone();
             driver.frame = Some(request_animation_frame(move |at| {
                 runtime.with(|driver| {

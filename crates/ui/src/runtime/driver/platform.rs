@@ -1,6 +1,7 @@
 //! The controller's [`Platform`] in a real browser.
 
 use super::storage;
+use crate::features::banks::Durability;
 use crate::features::sidebar::banner::Banner;
 use crate::platform::address::{Display, EmbedParts};
 use crate::platform::screen_size::ScreenSize;
@@ -67,6 +68,10 @@ impl Platform for Browser {
 
     fn end_batch(&self) -> Option<Banner> {
         storage::end_batch()
+    }
+
+    fn durability(&self) -> Durability {
+        storage::durability()
     }
 
     fn begin_crash_journal(&self, simulation: &Simulation) {

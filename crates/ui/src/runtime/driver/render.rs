@@ -5,6 +5,7 @@
 //! previous [`PageModel`], so their components only compare props.
 
 use super::Driver;
+use super::gate::Drawing;
 use crate::features::share;
 use crate::features::workspace::ViewModel;
 use crate::model::render_schedule::{Activity, Part, Refresh};
@@ -21,6 +22,9 @@ const SCRIPT_REFRESH_MS: f64 = 1000.0;
 impl Driver {
     /// Paints the diagram, and refreshes the part of the page that is due.
     pub(super) fn show_frame(&mut self, at: f64) {
+        if self.postpone(Drawing::Frame(at)) {
+            return;
+        }
         let last_event = self.controller.simulation().trace().last_id();
         let is_calm = self.controller.is_calm();
         // Events are announced at the start of each round of refreshing, so these are the ones
@@ -69,7 +73,10 @@ impl Driver {
         self.refreshed_ms = browser::clock_ms();
         self.controller.screen.schedule.record_full_refresh();
         self.controller.update();
-        self.complete(self.controller.page());
+        // A page that cannot be published is not worth building.
+        if !self.postpone(Drawing::Page) {
+            self.complete(self.controller.page());
+        }
     }
 
     /// Rebuilds everything except the inspector, the blockchain strip and the workspace views.
@@ -158,6 +165,9 @@ impl Driver {
     }
 
     fn publish(&mut self, shown: PageModel) {
+        if self.postpone(Drawing::Page) {
+            return;
+        }
         self.controller.screen.drawn = shown.details.clone();
         let shown = Rc::new(shown);
         self.shown = Some(shown.clone());

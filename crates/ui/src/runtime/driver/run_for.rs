@@ -30,7 +30,7 @@ impl Runtime {
         });
         self.wait_for_seek().await;
         self.with(Driver::redraw);
-        yield_to_browser().await;
+        self.yield_to_browser().await;
     }
 
     /// Advances virtual time by `span` as fast as possible. Playback is not paused.
@@ -42,7 +42,7 @@ impl Runtime {
         });
         while self.with(|driver| driver.controller.run_until(target, SLICE_MS)) == Some(false) {
             self.with(Driver::show_progress);
-            TimeoutFuture::new(0).await;
+            self.yield_to_browser().await;
         }
         self.with(|driver| {
             driver.controller.lessons.scripted_runs -= 1;
@@ -52,12 +52,13 @@ impl Runtime {
                 Some(driver.controller.simulation().world().turn());
             driver.redraw();
         });
-        yield_to_browser().await;
+        self.yield_to_browser().await;
     }
-}
 
-/// Yields to the browser. Yew defers the rest of a slow render to a later task, so a script that
-/// calls in a loop without yielding would keep the page from being drawn.
-async fn yield_to_browser() {
-    TimeoutFuture::new(0).await;
+    /// Lets the page be drawn. That waits for the journal, and Yew defers the rest of a slow render to
+    /// a later task, so a script that calls in a loop without yielding would keep it from being drawn.
+    async fn yield_to_browser(&self) {
+        TimeoutFuture::new(0).await;
+        self.wait_until_drawn().await;
+    }
 }

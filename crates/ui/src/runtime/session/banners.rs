@@ -9,8 +9,7 @@ impl Session {
     /// Lists the banners for the run that is shown.
     pub(crate) fn banners(&self) -> Vec<Banner> {
         let mut banners = Vec::from_iter(self.save_warning());
-        // `NoJournal` says that the bank is saved, though without a backup. So it is shown only
-        // while the bank really is saved.
+        // `NoJournal` says that a reload loses nothing, so it is shown only while that is true.
         let is_true = |banner: &&Banner| **banner != Banner::NoJournal || self.status().is_saved();
         banners.extend(self.run.sticky_banners.iter().filter(is_true).cloned());
         let world = self.run.branches.shown().world();

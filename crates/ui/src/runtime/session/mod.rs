@@ -195,7 +195,7 @@ impl Session {
         session
     }
 
-    /// Returns whether what is shown is saved, or why it is not.
+    /// Returns whether a reload opens what is shown, or why it does not.
     pub(crate) fn status(&self) -> SaveStatus {
         let viewed = self.run.branches.viewed().id();
         let usual = match &self.run.kind {

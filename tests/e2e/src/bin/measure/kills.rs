@@ -1,18 +1,19 @@
 //! Counts the payments that were shown as committed, and are gone after the browser is killed.
 //!
 //! Alice pays Bob 1 again and again, so Bob's balance counts the committed payments. The browser is
-//! killed right after his card has been read. It then starts again with the same profile.
+//! killed as soon as his card has changed. It then starts again with the same profile.
 //!
 //! In the last series the page also moves from one of three banks to the next, several times a
 //! second. Each bank's highest balance is noted, and each is opened after the kill.
 
-use crate::Bench;
+use crate::{Bench, Limit};
 use e2e::Page;
 use serde_json::Value;
 use std::path::Path;
 use std::time::Duration;
 
-const KILLS: u64 = 10;
+/// The number of kills in each series.
+const KILLS: u64 = 12;
 
 /// Bob's opening balance.
 const OPENING: u64 = 1_000_000;
@@ -36,7 +37,7 @@ const SETTLE: &str = "
     return raftbank.run(5000).then(() => null)";
 
 /// Script that adds two banks like the open one, and then keeps moving between the three. It notes
-/// Bob's balance in each, under the bank's seed, whenever the page says that it is saved.
+/// the balance on Bob's card in each, under the bank's seed. It needs `readCard`.
 const SWITCH: &str = "return (async () => {
       for (const seed of [1, 2, 3]) {
         await raftbank.load({ ...raftbank.export(), seed, actions: [], steps: 0, until: 0 });
@@ -44,14 +45,16 @@ const SWITCH: &str = "return (async () => {
       }
       const ids = (await raftbank.banks()).map(({ id }) => id);
       window.shown = {};
+      // During a switch, the card may be that of either bank.
+      let seed = null;
       window.note = () => {
-        const { live, seed, servers } = raftbank.state();
-        if (live) shown[seed] = Math.max(shown[seed] ?? 0, ...servers.map(({ balances }) => balances.Bob ?? 0));
+        if (seed !== null) shown[seed] = Math.max(shown[seed] ?? 0, readCard() || 0);
         return shown;
       };
       (async () => {
         for (let turn = 1; ; turn++) {
-          await raftbank.openBank(ids[turn % ids.length]);
+          seed = null;
+          ({ seed } = await raftbank.openBank(ids[turn % ids.length]));
           await raftbank.run(1500);
           await new Promise((resolve) => setTimeout(resolve, 120));
           note();
@@ -72,14 +75,22 @@ const RECOVER_ALL: &str = "return (async () => {
       return recovered;
     })()";
 
-/// Script that returns the balance on Bob's card.
-const SHOWN: &str = "
-    const card = document.querySelector('[data-client=Bob]').closest('.wallet');
-    return Number(card.querySelector('b').textContent)";
+/// Script that defines `readCard()`, which returns the balance on Bob's card.
+const READ_CARD: &str = "window.readCard = () => {
+      const card = document.querySelector('[data-client=Bob]').closest('.wallet');
+      return Number(card.querySelector('b').textContent);
+    }";
+
+/// Script that returns the balance on Bob's card at the moment when it next changes.
+const NEXT_SHOWN: &str = "return new Promise((resolve) => {
+      const before = readCard();
+      new MutationObserver(() => readCard() > before && resolve(readCard()))
+        .observe(document.body, { subtree: true, childList: true, characterData: true });
+    })";
 
 pub(crate) fn measure(bench: &mut Bench) {
-    // One bank, at two speeds. Each kill comes a little later, to meet another moment of a write.
-    for (speed, burst) in [("1× speed", 1), ("100× speed", 8)] {
+    // One bank, at three speeds. Each kill comes a little later, to meet another moment of a write.
+    for (speed, burst) in [("1× speed", 1), ("10× speed", 8), ("100× speed", 8)] {
         let (mut shown, mut lost) = (0, 0);
         bench.in_new_browser(async |page| {
             for kill in 0..KILLS {
@@ -91,7 +102,7 @@ pub(crate) fn measure(bench: &mut Bench) {
             }
         });
         let label = format!("lost in {KILLS} kills at {speed}, of {shown} shown as committed");
-        bench.record(label, lost as f64, "payments", None);
+        bench.record(label, lost as f64, "payments", Some(Limit::AtMost(0.0)));
     }
 
     // Three banks, between which the page is moving when it is killed.
@@ -106,7 +117,7 @@ pub(crate) fn measure(bench: &mut Bench) {
         }
     });
     let label = format!("lost in {KILLS} kills while switching, of {shown} shown as committed");
-    bench.record(label, lost as f64, "payments", None);
+    bench.record(label, lost as f64, "payments", Some(Limit::AtMost(0.0)));
 }
 
 /// Returns Bob's balance in each bank, as it was shown and as it is recovered.
@@ -131,6 +142,7 @@ async fn open_new_bank(page: &Page, profile: &Path, address: &str, speed: &str) 
     let opened = page.open_in(profile).await;
     opened.go(address).await;
     opened.state().await;
+    opened.run(READ_CARD, vec![]).await;
     opened.run(NEW_BANK, vec![OPENING.into()]).await;
     opened.find("combobox", "Speed").choose(speed).await;
     opened
@@ -157,7 +169,7 @@ async fn kill_once(
     killed.button("Play").click().await;
     killed.run(PAY, vec![burst.into()]).await;
     tokio::time::sleep(after).await;
-    let shown = killed.run(SHOWN, vec![]).await.as_u64().expect("Bob's card has a balance");
+    let shown = killed.run(NEXT_SHOWN, vec![]).await.as_u64().expect("Bob's card has a balance");
     killed.kill().await;
 
     let reopened = reopen(page, profile.path(), address).await;

@@ -99,11 +99,22 @@ pub(crate) fn PayCard(props: &Props) -> Html {
             pay.emit(());
         }
     });
-    let close = on(send.clone(), move |send, ()| {
+    // The closed card takes the focus when it has replaced this one, which may wait for the journal.
+    let is_closing = use_mut_ref(|| false);
+    use_effect_with(client, {
+        let is_closing = is_closing.clone();
+        move |_| {
+            move || {
+                if is_closing.take() {
+                    let focus = move || browser::focus_selector(&format!("[data-client={client}]"));
+                    gloo_timers::callback::Timeout::new(0, focus).forget();
+                }
+            }
+        }
+    });
+    let close = on((send.clone(), is_closing), |(send, is_closing), ()| {
+        is_closing.replace(true);
         send.emit(Command::Pay(None));
-        // The closed card is there once the page has been rendered.
-        let focus = move || browser::focus_selector(&format!("[data-client={client}]"));
-        gloo_timers::callback::Timeout::new(0, focus).forget();
     });
     let onkeydown = on(close.clone(), |close, event: KeyboardEvent| {
         if event.key() == "Escape" {

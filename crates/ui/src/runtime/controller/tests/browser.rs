@@ -1,5 +1,6 @@
 //! A fake [`Platform`], and methods that play the driver's part in a test.
 
+use crate::features::banks::Durability;
 use crate::features::lesson::page::StepPage;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::banner::Banner;
@@ -26,6 +27,7 @@ pub(crate) struct Browser {
     pub preferences: Rc<RefCell<BTreeMap<String, String>>>,
     /// Whether the storage refuses every write.
     pub is_full: bool,
+    pub durability: Rc<Cell<Durability>>,
     pub is_in_foreign_frame: bool,
     pub hides_sidebar: bool,
     pub unix_seconds: u64,
@@ -193,6 +195,10 @@ impl Platform for Browser {
 
     fn end_batch(&self) -> Option<Banner> {
         None
+    }
+
+    fn durability(&self) -> Durability {
+        self.durability.get()
     }
 
     fn begin_crash_journal(&self, _: &Simulation) {}

@@ -20,7 +20,7 @@ use crate::platform::browser;
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
 
-/// The token of the writer. `journal.js` reads it too.
+/// The token of the writer.
 const WRITER: &str = "raftbank-writer";
 
 /// The token of the writer that stopped last.

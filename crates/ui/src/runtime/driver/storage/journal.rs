@@ -5,18 +5,20 @@
 //! `localStorage`, the *mark*, tells the next visit whether `localStorage` is behind the journal or
 //! was edited.
 //!
-//! Nothing waits for the journal. Changed keys are collected for a moment and written as one batch,
-//! while the next batch is being collected.
+//! The keys that a browser task changes are written as one batch when it ends. Only one batch is in
+//! flight at a time, and later changes collect in the next. [`durability`] says whether all of them
+//! are flushed, which the picture waits for (`driver::gate`).
 //!
 //! If the bank vanishes from `localStorage`, the journal may hold its only copy. It is then left as it
 //! is until the session saves a bank, or until the next visit has archived the copy (`rescue`).
 
 use super::fence::is_writer;
 use super::rescue::{self, RescueError};
+use crate::features::banks::Durability;
 use crate::features::sidebar::banner::Banner;
 use crate::platform::browser;
-use crate::runtime::controller::FAST_FORWARD_WORK_MS;
 use crate::runtime::session::STEP_KEY;
+use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Array, Date, Promise};
 use raftbank_bank::disk::journal::{
@@ -24,14 +26,13 @@ use raftbank_bank::disk::journal::{
 };
 use raftbank_bank::disk::layout::Key;
 use raftbank_bank::disk::{DiskError, LocalStorageDisk, Write};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-/// The time from a batch's first change until it is written. A frame at top speed takes longer, so
-/// its changes are sent to IndexedDB before it is drawn, unless two batches are still in flight.
-const GATHER_MS: u32 = 40;
-const _: () = assert!((GATHER_MS as f64) < FAST_FORWARD_WORK_MS);
+/// The longest that the picture waits for one batch.
+const STALL_MS: u32 = 1000;
 
 /// The interval between checks for a deleted bank.
 const POLL_INTERVAL_MS: u32 = 1000;
@@ -64,7 +65,8 @@ thread_local! {
 /// A change that the journal notices while the page runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Event {
-    BankDeleted,
+    /// The [`durability`] may have changed, or the bank has been deleted.
+    Changed,
     JournalFailed,
 }
 
@@ -72,15 +74,18 @@ type Listener = Box<dyn Fn(Event)>;
 
 struct Writer {
     gathering: BatchBuilder,
-    /// When the collected batch is to be written, on the browser's clock.
-    due_ms: f64,
     /// The time of the bank's first batch, in Unix milliseconds.
     since: f64,
     /// Whether a batch is being collected or written.
     is_busy: bool,
     contents: Contents,
-    /// The number of batches written since the journal was opened, reset or had an error.
-    written: u64,
+    /// The newest batch that the picture has to wait for.
+    awaited: u64,
+    /// The newest batch that is flushed. It is 0 if none has been since the journal was opened or had
+    /// an error, or since the bank was deleted.
+    flushed: u64,
+    /// Whether the batch in flight, or else the one before it, has taken longer than [`STALL_MS`].
+    is_slow: bool,
 }
 
 /// The kind of bank in the journal, which decides whether a batch may replace it.
@@ -127,13 +132,14 @@ pub(crate) async fn open() -> Result<Option<Banner>, Banner> {
 
     WRITER.set(Some(Writer {
         gathering: BatchBuilder::after(mark.map_or(newest, |mark| newest.max(mark.batch))),
-        due_ms: 0.0,
         since: if has_bank { since } else { Date::now() },
         is_busy: false,
         contents: if has_bank { Contents::StoredBank } else { Contents::Dispensable },
-        written: 0,
+        awaited: 0,
+        flushed: 0,
+        is_slow: false,
     }));
-    browser::listen_forever("pagehide", flush);
+    browser::listen_forever("pagehide", write_before_unload);
     spawn_local(poll_for_deletion());
 
     // These banners describe the bank that opens, and do not apply to a new one.
@@ -163,7 +169,7 @@ fn postpone_rescue(error: &RescueError) -> Banner {
     Banner::NoJournal
 }
 
-/// Sets the listener for a deleted bank and for journal failures.
+/// Sets the listener for every [`Event`].
 pub(crate) fn listen(listener: impl Fn(Event) + 'static) {
     LISTENER.set(Some(Box::new(listener)));
 }
@@ -172,7 +178,6 @@ pub(crate) fn listen(listener: impl Fn(Event) + 'static) {
 pub(crate) fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a str>)>) {
     let starts_batch = with(|writer| {
         if writer.gathering.is_empty() {
-            writer.due_ms = browser::clock_ms() + f64::from(GATHER_MS);
             set_mark(writer.gathering.newest(), None);
         }
         for (key, value) in changes {
@@ -186,6 +191,12 @@ pub(crate) fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a st
                 }
             }
             writer.gathering.note(key, key.len() + value.map_or(0, str::len));
+            // A client's record commits nothing. If the picture waited for it, a script that submits
+            // payments faster than the disk flushes would stop the page for good.
+            let batch = writer.gathering.newest() + 1;
+            if writer.awaited < batch && !matches!(key.parse(), Ok(Key::Requests(_))) {
+                writer.awaited = batch;
+            }
         }
         !std::mem::replace(&mut writer.is_busy, true)
     });
@@ -194,10 +205,30 @@ pub(crate) fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a st
     }
 }
 
-/// Returns whether the journal holds a flushed copy of the bank, which [`atomically`] needs. A batch
-/// is known to be flushed once the next one is written.
+/// Copies the saved bank that has just been opened. Its last visit may have had no journal, or may
+/// have ended before its last batch.
+pub(crate) fn copy_opened_bank() {
+    // Any change will do, because a visit's first batch is a full copy.
+    note([(Key::Cluster.to_string().as_str(), None)]);
+}
+
+/// Returns whether the servers' writes so far would survive a browser crash.
+pub(crate) fn durability() -> Durability {
+    let of_journal = |writer: &mut Writer| {
+        if writer.flushed >= writer.awaited {
+            Durability::Flushed
+        } else if writer.is_slow {
+            Durability::Stalled
+        } else {
+            Durability::Flushing
+        }
+    };
+    with(of_journal).unwrap_or(Durability::NoJournal)
+}
+
+/// Returns whether the journal holds a flushed copy of the bank, which [`atomically`] needs.
 pub(crate) fn has_copy() -> bool {
-    with(|writer| writer.written >= 2) == Some(true)
+    with(|writer| writer.flushed > 0) == Some(true)
 }
 
 /// Makes writes to `localStorage` of which a part would not be a valid bank. Meanwhile the mark
@@ -212,47 +243,59 @@ pub(crate) fn atomically(write: impl FnOnce() -> Result<(), DiskError>) -> Resul
     result.unwrap_or_else(closed).inspect_err(|_| WRITER.set(None))
 }
 
-/// Writes batches until none is waiting. A failed write is tried once more, as a full copy, before
-/// the journal is given up.
+/// Writes batches until none is waiting, and reports each flush and each stall.
 async fn write_batches() {
-    let mut has_failed = false;
     loop {
-        let left_ms = with(|writer| writer.due_ms - browser::clock_ms()).unwrap_or_default();
-        let delay_ms = if has_failed { GATHER_MS } else { left_ms as u32 };
-        if delay_ms > 0 {
-            TimeoutFuture::new(delay_ms).await;
+        let has_stalled = Rc::new(Cell::new(false));
+        let stall_timer = Timeout::new(STALL_MS, {
+            let has_stalled = has_stalled.clone();
+            move || {
+                has_stalled.set(true);
+                with(|writer| writer.is_slow = true);
+                notify(Event::Changed);
+            }
+        });
+        if flush_batch().await.is_err() && retry_as_copy().await.is_err() {
+            return disable();
         }
-        let Some(written) = write_next() else { return };
-        match JsFuture::from(written).await {
-            Ok(_) => {
-                has_failed = false;
-                let is_idle = with(|writer| {
-                    writer.written += 1;
-                    writer.is_busy = !writer.gathering.is_empty();
-                    !writer.is_busy
-                });
-                if is_idle != Some(false) {
-                    return;
-                }
-            }
-            Err(_) if has_failed => return disable(),
-            Err(_) => {
-                has_failed = true;
-                with(|writer| {
-                    writer.written = 0;
-                    writer.gathering.begin_anew();
-                });
-                // The browser may have closed the database to free space.
-                if let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) {
-                    let _ = JsFuture::from(opened).await;
-                }
-            }
+        drop(stall_timer);
+
+        let is_busy = with(|writer| {
+            writer.is_slow = has_stalled.get();
+            writer.is_busy = !writer.gathering.is_empty() || writer.flushed < writer.awaited;
+            writer.is_busy
+        });
+        notify(Event::Changed);
+        if is_busy != Some(true) {
+            return;
         }
     }
 }
 
-/// Starts writing the collected batch, unless the bank has been deleted.
-fn write_next() -> Option<Promise> {
+/// Writes the collected batch, and waits until the browser has flushed it.
+async fn flush_batch() -> Result<(), JsValue> {
+    let Some((number, flush)) = write_next() else { return Ok(()) };
+    JsFuture::from(flush).await?;
+    with(|writer| writer.flushed = number);
+    Ok(())
+}
+
+/// Makes up for a batch that has failed, with a full copy.
+async fn retry_as_copy() -> Result<(), JsValue> {
+    with(|writer| {
+        writer.flushed = 0;
+        writer.gathering.begin_anew();
+    });
+    // The browser may have closed the database to free space.
+    if let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) {
+        JsFuture::from(opened).await?;
+    }
+    flush_batch().await
+}
+
+/// Starts writing the collected batch, unless the bank has been deleted. Returns the batch's number,
+/// and the promise of its flush.
+fn write_next() -> Option<(u64, Promise)> {
     if detect_deletion() {
         return None;
     }
@@ -264,23 +307,20 @@ fn write_next() -> Option<Promise> {
     })?;
     set_mark(number, Some(browser::storage_len()));
     let keys = keys.map(|keys| keys.iter().map(|key| JsValue::from_str(key)).collect());
-    STORE.with(|store| store.as_ref().map(|store| store.write(number as f64, since, keys)))
+    STORE.with(|store| Some((number, store.as_ref()?.write(number as f64, since, keys))))
 }
 
-/// Writes the last batch without delay, because the page is being unloaded.
-fn flush() {
-    let has_pending = with(|writer| {
-        if writer.is_busy {
-            // The batch in flight may be lost, so write a full copy.
-            writer.gathering.begin_anew();
-        }
-        !writer.gathering.is_empty()
-    });
-    if has_pending == Some(true) {
-        let _ = write_next();
-    } else {
+/// Writes the collected batch without waiting for the one in flight, because the page is being left.
+fn write_before_unload() {
+    if with(|writer| writer.gathering.is_empty()) != Some(false) {
         detect_deletion();
+        return;
     }
+    // The batch in flight may fail, so this one is a full copy.
+    with(|writer| writer.gathering.begin_anew());
+    let _ = write_next();
+    // Nobody learns whether this one fails, so a page that is shown again continues with another.
+    with(|writer| writer.gathering.begin_anew());
 }
 
 /// Polls for a deleted bank, because the browser fires no event for that.
@@ -304,14 +344,14 @@ fn detect_deletion() -> bool {
         // A current mark tells the next visit that this was no crash.
         set_mark(writer.gathering.newest(), None);
         writer.gathering = BatchBuilder::after(writer.gathering.newest());
-        writer.is_busy = false;
         writer.since = Date::now();
-        writer.written = 0;
+        writer.awaited = 0;
+        writer.flushed = 0;
         Some(std::mem::replace(&mut writer.contents, Contents::DeletedBank))
     })
     .flatten();
     if before_deletion == Some(Contents::StoredBank) {
-        notify(Event::BankDeleted);
+        notify(Event::Changed);
     }
     before_deletion.is_some()
 }

@@ -11,7 +11,7 @@ mod journal;
 mod rescue;
 
 pub(crate) use fence::is_superseded;
-pub(crate) use journal::{Event, listen};
+pub(crate) use journal::{Event, copy_opened_bank, durability, listen};
 pub(crate) use rescue::take_rescue_notice;
 
 use crate::features::sidebar::banner::Banner;

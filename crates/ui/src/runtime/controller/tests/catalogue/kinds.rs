@@ -6,7 +6,7 @@ use raftbank_bank::base::Map;
 use std::path::Path;
 
 /// The modules below `features` that word the headline, the tracker, the cards, the captions, the
-/// servers' balances, the attacks, the alarms and the offers.
+/// servers' balances, the attacks, the alarms, the offers and the risk of a browser crash.
 const MODULES: &[&str] = &[
     "../model/queries/loss_text.rs",
     "attacks/attack.rs",
@@ -21,6 +21,7 @@ const MODULES: &[&str] = &[
     "attacks/reload.rs",
     "attacks/score.rs",
     "balances/mod.rs",
+    "banks/durability.rs",
     "clients/line.rs",
     "diagram/bank.rs",
     "diagram/roles.rs",

@@ -4,6 +4,7 @@ use super::super::tab::Tab;
 use crate::features::attacks::guide::Explanation;
 use crate::features::attacks::{Kind, Row};
 use crate::features::balances::{Balance, ClientBalances, ServerBalances};
+use crate::features::banks::SaveStatus;
 use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::client_card::CardText;
 use crate::features::narrator::Narration;
@@ -18,6 +19,10 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
     let page = tab.controller.page();
     let mut lines = Vec::from_iter(page.sandbox_line().map(|title| format!("title: {title}")));
     lines.extend((page.rules_off > 0).then(|| format!("top bar: rules off: {}", page.rules_off)));
+    if let status @ SaveStatus::AtRisk(_) = &page.status {
+        lines.extend(status.advice().map(|advice| format!("top bar: {}. {advice}", status.word())));
+        lines.extend(status.explanation().map(|explanation| format!("Your banks: {explanation}")));
+    }
     match &page.sidebar {
         Sidebar::Narration => narration(&page, &mut lines),
         Sidebar::Tamper(panel) => {

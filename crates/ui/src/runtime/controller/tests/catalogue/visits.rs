@@ -2,6 +2,7 @@
 
 use super::super::browser::act;
 use super::super::tab::{Tab, signed};
+use crate::features::banks::Durability;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, Travel};
 use crate::model::strip::StripCommand;
@@ -85,6 +86,8 @@ pub(super) const VISITS: &[Visit] = &[
     visit(5, "pay; crash $1; crash $L; wait 100"),
     visit(3, "cut $1 -> $L; wait 2000; look back"),
     visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; restart $L; wait 500; crash $1; wait 40"),
+    visit(3, "the journal stalls; pay"),
+    visit(3, "the journal fails; pay"),
     visit(3, "open a challenge"),
     visit(1, "crash $L; pay as often as possible"),
 ];
@@ -144,6 +147,8 @@ pub(super) fn make(tab: &mut Tab, text: &str, inspect: &mut dyn FnMut(&Tab)) {
             tab.reload();
             tab.send(Command::Strip(StripCommand::Resize(928, 596)));
         }
+        ["the", "journal", "stalls"] => tab.browser.durability.set(Durability::Stalled),
+        ["the", "journal", "fails"] => tab.browser.durability.set(Durability::NoJournal),
         ["open", "a", "challenge"] => tab.send(Command::Scenario(CHALLENGE.into())),
         ["pay", "as", "often", ..] => {
             while tab.view().actions[0].command.is_some() {
