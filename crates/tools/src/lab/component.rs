@@ -268,7 +268,7 @@ impl LabPage {
                 <span>{ "Start from" }</span>
                 { figure("Figure 7", Logs::figure_7()) }
                 { figure("Figure 8", Logs::figure_8()) }
-                <button class="button" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
+                <button class="button" data-repeats="" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
                 <button id="lab-paste-button" class="button" aria-expanded={is_pasting.to_string()} onclick={paste}>{ "Paste" }</button>
                 if let Some(fragment) = self.own_logs.borrow().previous() {
                     <button class="button" onclick={link.callback(move |_| Message::Restore(fragment.clone()))}>{ "Your earlier logs" }</button>

@@ -1,16 +1,21 @@
-//! Drops the browser's events for a press that [`Press::is_stray_after`] the last one.
+//! Drops the browser's events for a press that [`Press::is_stray_after`] the last one, and for the
+//! repeats of a held key that would press a control again.
+//!
+//! A control that is made for quick presses, or an element around it, has the attribute `data-repeats`.
 
-use crate::model::double_press::Press;
+use crate::model::double_press::{Control, Input, Press};
 use crate::platform::browser;
 use crate::widgets::geometry::Point;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{Event, MouseEvent, PointerEvent};
+use web_sys::{Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 /// The events that the guard handles, before any component does. A stray `mousedown` would select
 /// the text that has taken the control's place.
-pub(super) const EVENTS: [&str; 3] = ["pointerdown", "mousedown", "click"];
+pub(super) const EVENTS: [&str; 4] = ["pointerdown", "mousedown", "click", "keydown"];
+
+const CONTROLS: &str = "button, a, summary, [role=button], [data-server]";
 
 /// The attributes that, with its text, make up what a control says.
 const STATES: [&str; 4] = ["aria-label", "aria-expanded", "aria-pressed", "aria-checked"];
@@ -25,35 +30,58 @@ pub(super) fn guard() -> impl Fn(Event) + Clone {
         {
             return is_mouse.set(pointer.pointer_type() == "mouse");
         }
-        let Some(press) = event.dyn_ref().map(|event| describe(event, is_mouse.get())) else {
+        if event.dyn_ref().is_some_and(is_held_press) {
+            return discard(&event);
+        }
+        let Some(press) = event.dyn_ref().and_then(|event| describe(event, is_mouse.get())) else {
             return;
         };
         if first.borrow().as_ref().is_some_and(|first| press.is_stray_after(first)) {
-            event.prevent_default();
-            event.stop_propagation();
+            discard(&event);
         } else {
             first.replace((event.type_() == "click").then_some(press));
         }
     }
 }
 
-fn describe(event: &MouseEvent, is_mouse: bool) -> Press {
-    let control = browser::closest(event, "button, [data-server]");
-    let pointer = Point::new(event.client_x().into(), event.client_y().into());
-    // `detail` is the count of clicks, and 0 for a key.
-    let (place, click_count) = match (event.detail(), &control) {
-        // A key never misses its control, and two quick presses are often meant. So only the buttons
-        // that would undo an attack ask to be guarded against keys.
-        (0, Some(button)) if button.has_attribute("data-guards-keys") => {
-            let bounds = button.get_bounding_client_rect();
-            (Point::new(bounds.x(), bounds.y()), None)
-        }
-        (1, _) if !is_mouse => (pointer, None),
-        (count, _) => (pointer, Some(count)),
+fn discard(event: &Event) {
+    event.prevent_default();
+    event.stop_propagation();
+}
+
+/// Whether a held key would press a control or submit a form again.
+fn is_held_press(event: &KeyboardEvent) -> bool {
+    let is_within = |selector| browser::closest(event, selector).is_some();
+    let presses = || match event.key().as_str() {
+        "Enter" => !is_within("textarea"),
+        " " => is_within(CONTROLS),
+        _ => false,
     };
-    let meaning = control.map(|control| {
+    event.repeat() && presses() && !repeats(event)
+}
+
+fn repeats(event: &Event) -> bool {
+    browser::closest(event, "[data-repeats]").is_some()
+}
+
+/// Describes a press, unless it needs no guard.
+fn describe(event: &MouseEvent, is_mouse: bool) -> Option<Press> {
+    let pointer = Point::new(event.client_x().into(), event.client_y().into());
+    // `detail` is the count of clicks, and 0 for a key or a script.
+    let (place, input) = match event.detail() {
+        // A key never misses its control. So only the buttons that would undo an attack ask to be
+        // guarded against keys.
+        0 => {
+            let button = browser::closest(event, "[data-guards-keys]")?;
+            let bounds = button.get_bounding_client_rect();
+            (Point::new(bounds.x(), bounds.y()), Input::Key)
+        }
+        1 if !is_mouse => (pointer, Input::Tap),
+        count => (pointer, Input::Click(count)),
+    };
+    let control = browser::closest(event, CONTROLS).map(|control| {
         let states = STATES.iter().filter_map(|name| control.get_attribute(name));
-        states.chain(control.text_content()).collect()
+        Control { meaning: states.chain(control.text_content()).collect(), repeats: repeats(event) }
     });
-    Press { at_ms: event.time_stamp(), place, click_count, meaning }
+    Some(Press { at_ms: event.time_stamp(), place, input, control })
 }

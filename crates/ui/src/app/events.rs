@@ -119,7 +119,7 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     }
 }
 
-pub(crate) fn guard_double_presses() -> [Listener; 3] {
+pub(crate) fn guard_double_presses() -> [Listener; 4] {
     let guard = double_press::guard();
     double_press::EVENTS.map(|event| listen_in_phase(event, true, guard.clone()))
 }

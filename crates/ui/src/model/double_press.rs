@@ -1,7 +1,10 @@
 //! The page's one rule for double presses, by mouse, finger or key.
 //!
-//! A press may turn its control into the opposite, or put something else in its place. So the second
-//! half of a double press counts only if it meets a control that still says the same.
+//! A double click or a double tap is one press. Its second half would pay again, undo the first, or hit
+//! whatever has taken the control's place. It counts only on a control that is made for quick presses,
+//! such as Step, and only while that still says the same.
+//!
+//! Two presses of a key are always meant, so any control that still says the same takes both.
 
 use crate::widgets::geometry::Point;
 
@@ -14,57 +17,92 @@ pub(crate) struct Press {
     pub at_ms: f64,
     /// The place of the pointer, or of the control that a key has pressed.
     pub place: Point,
-    /// Its number in a row of clicks. `None` if time and place must tell, as for a guarded key, or
-    /// for a tap, which not every browser counts.
-    pub click_count: Option<i32>,
-    /// The label and state of the pressed control, if a control was pressed.
-    pub meaning: Option<String>,
+    pub input: Input,
+    /// The pressed control, if a control was pressed.
+    pub control: Option<Control>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Input {
+    /// A click that the browser has counted, with its number in a row of clicks.
+    Click(i32),
+    /// A tap, which not every browser counts.
+    Tap,
+    Key,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Control {
+    /// Its label and its state.
+    pub meaning: String,
+    /// Whether it is made for quick presses.
+    pub repeats: bool,
 }
 
 impl Press {
-    /// Whether this press was meant for the control that the `first` has changed or covered.
+    /// Whether this press is only the second half of the `first`, and must do nothing.
     pub(crate) fn is_stray_after(&self, first: &Self) -> bool {
-        let is_repeated = match self.click_count {
+        let is_second_half = match self.input {
             // The system counts clicks by the interval that its user has chosen.
-            Some(..=1) => false,
-            Some(2) => true,
+            Input::Click(..=1) => false,
+            Input::Click(2) => true,
             _ => self.at_ms - first.at_ms < INTERVAL_MS && self.place.distance(first.place) < REACH,
         };
-        is_repeated && first.meaning.is_some() && first.meaning != self.meaning
+        // A double click beside all controls selects text.
+        let may_repeat =
+            self.input == Input::Key || self.control.as_ref().is_none_or(|control| control.repeats);
+        is_second_half && !(may_repeat && self.control == first.control)
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use super::Input::{Click, Key, Tap};
     use super::*;
 
+    fn press(at_ms: f64, x: f64, input: Input, label: &str) -> Press {
+        let control = Control { meaning: label.to_owned(), repeats: label.starts_with("Step") };
+        let control = (label != "text").then_some(control);
+        Press { at_ms, place: Point::new(x, 0.0), input, control }
+    }
+
     #[test]
-    fn only_a_repeated_press_on_something_else_is_stray() {
-        let press = |at_ms, x, click_count, meaning: Option<&str>| Press {
-            at_ms,
-            place: Point::new(x, 0.0),
-            click_count,
-            meaning: meaning.map(str::to_owned),
-        };
-        let (partition, heal) = (Some("Partition"), Some("Heal"));
-        for (second, is_stray) in [
-            (press(200.0, 5.0, None, heal), true),
-            (press(200.0, 5.0, None, None), true),
-            (press(200.0, 5.0, None, partition), false),
-            (press(600.0, 5.0, None, heal), false),
-            (press(200.0, 44.0, None, heal), false),
-            (press(200.0, 0.0, Some(1), heal), false),
-            (press(200.0, 0.0, Some(0), heal), false),
-            (press(900.0, 0.0, Some(2), heal), true),
-            (press(400.0, 0.0, Some(3), heal), true),
-            (press(600.0, 0.0, Some(3), heal), false),
+    fn a_press_is_the_second_half_of_one_just_before_it() {
+        for (at_ms, x, input, is_stray) in [
+            (200.0, 5.0, Tap, true),
+            (600.0, 5.0, Tap, false),
+            (200.0, 44.0, Tap, false),
+            (200.0, 0.0, Click(1), false),
+            (900.0, 0.0, Click(2), true),
+            (400.0, 0.0, Click(3), true),
+            (600.0, 0.0, Click(3), false),
+            (200.0, 0.0, Key, true),
+            (600.0, 0.0, Key, false),
         ] {
-            assert_eq!(
-                second.is_stray_after(&press(0.0, 0.0, None, partition)),
-                is_stray,
-                "{second:?}"
-            );
-            assert!(!second.is_stray_after(&press(0.0, 0.0, None, None)), "text can be selected");
+            let second = press(at_ms, x, input, "Heal");
+            let first = press(0.0, 0.0, input, "Partition");
+            assert_eq!(second.is_stray_after(&first), is_stray, "{second:?}");
+        }
+    }
+
+    #[test]
+    fn a_second_half_counts_only_where_it_is_meant() {
+        for (first, second, counts_by_pointer, counts_by_key) in [
+            ("Pay", "Pay", false, true),
+            ("Step", "Step", true, true),
+            ("text", "text", true, true),
+            ("Partition", "Heal", false, false),
+            ("Pause", "Step", false, false),
+            ("Step", "Step back", false, false),
+            ("Close", "text", false, false),
+            ("text", "Pay", false, false),
+        ] {
+            for input in [Click(2), Tap, Key] {
+                let is_stray =
+                    press(200.0, 0.0, input, second).is_stray_after(&press(0.0, 0.0, input, first));
+                let counts = if input == Key { counts_by_key } else { counts_by_pointer };
+                assert_eq!(!is_stray, counts, "{first}, then {second}, by {input:?}");
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ mod cleared_storage;
 mod clients;
 mod clock;
 mod compare;
+mod double_press;
 mod durability;
 mod faults;
 mod finder;
@@ -128,11 +129,13 @@ pub(crate) const TESTS: &[Test] = tests![
     readable::the_ring_keeps_its_places,
     readable::the_tour_waits_for_each_move,
     sidebar::the_actions_keep_their_places,
-    sidebar::a_double_click_does_not_undo_itself [Firefox, WebKit],
-    sidebar::a_double_press_acts_once_by_mouse_finger_and_key,
     sidebar::a_reload_says_what_was_recovered,
     sidebar::every_attack_can_be_seen [Firefox, WebKit],
     sidebar::every_attack_can_be_seen_on_a_phone,
+    double_press::a_double_click_acts_once [Firefox, WebKit],
+    double_press::a_double_press_acts_once_by_mouse_finger_and_key,
+    double_press::a_double_press_pays_once_and_steps_twice,
+    double_press::a_held_key_pays_once,
     faults::the_inspector_explains_a_server,
     faults::a_stuck_payment_is_explained_and_unblocked,
     faults::load_and_chaos_survive_a_reload,

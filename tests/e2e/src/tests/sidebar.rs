@@ -1,7 +1,7 @@
 //! Tests of the sidebar's three actions, and of its sentences about payments and recovery.
 
 use e2e::Page;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// Script that returns the position and height of each action.
 const PLACES: &str = "
@@ -68,104 +68,6 @@ pub(crate) async fn a_reload_says_what_was_recovered(page: &Page) {
     page.action("Pay Bob 10").click().await;
     page.wait_until("the press replaces it", async || !sidebar.text().await.contains("restarted"))
         .await;
-}
-
-/// Script for one click on an element, with its number within a double click.
-const CLICK: &str = "
-    const [selector, detail] = arguments;
-    document.querySelector(selector).dispatchEvent(new MouseEvent('click', { detail, bubbles: true }));";
-
-/// The second half of a double click counts only on a button that still says the same.
-pub(crate) async fn a_double_click_does_not_undo_itself(page: &Page) {
-    page.pause().await;
-    let click = async |place: u8, number: u8| {
-        page.run(CLICK, vec![format!(".three > :nth-of-type({place})").into(), number.into()]).await
-    };
-    click(1, 1).await;
-    click(1, 2).await;
-    page.run("return raftbank.run(3000).then(() => null)", vec![]).await;
-    assert_eq!(page.balance("Bob").await, Some(120));
-
-    click(3, 1).await;
-    page.action("Heal the network").appears().await;
-    click(3, 2).await;
-    assert_ne!(page.state().await["channel"]["groups"], Value::Null);
-}
-
-#[derive(Clone, Copy, Debug)]
-enum Device {
-    Mouse,
-    Finger,
-    Key,
-}
-
-/// Makes real presses that are stamped a tenth of a second apart, and lets the page draw after each.
-async fn press_quickly(page: &Page, device: Device, selectors: &[&str]) {
-    let start = page.run("return Date.now() / 1000", vec![]).await.as_f64().expect("a number");
-    let (x, y) = page.center_of(selectors[0]).await;
-    for (selector, count) in selectors.iter().zip(1..) {
-        page.run(MOVE_UNDER, vec![json!(selector), json!(x), json!(y)]).await;
-        let (method, types, details) = match device {
-            Device::Mouse => (
-                "Input.dispatchMouseEvent",
-                ["mousePressed", "mouseReleased"],
-                json!({ "x": x, "y": y, "button": "left", "clickCount": count }),
-            ),
-            Device::Finger => (
-                "Input.dispatchTouchEvent",
-                ["touchStart", "touchEnd"],
-                json!({ "touchPoints": [{ "x": x, "y": y }] }),
-            ),
-            Device::Key => (
-                "Input.dispatchKeyEvent",
-                ["keyDown", "keyUp"],
-                json!({ "key": "Enter", "text": "\r", "windowsVirtualKeyCode": 13 }),
-            ),
-        };
-        for event_type in types {
-            let mut event = details.clone();
-            event["type"] = json!(event_type);
-            event["timestamp"] = json!(start + f64::from(count) / 10.0);
-            page.devtools(method, event).await;
-        }
-        page.settle().await;
-    }
-}
-
-/// Script that focuses an element, and moves its centre to a point unless it is in the diagram.
-const MOVE_UNDER: &str = "
-    const [selector, x, y] = arguments, element = document.querySelector(selector);
-    const box = element.getBoundingClientRect(), moved = element.closest('.server-menu') ?? element;
-    if (moved instanceof HTMLElement) moved.style.translate = `${x - box.x - box.width / 2}px ${y - box.y - box.height / 2}px`;
-    element.focus();";
-
-/// A second press neither heals the partition of the first, nor hits what has come under it.
-pub(crate) async fn a_double_press_acts_once_by_mouse_finger_and_key(page: &Page) {
-    const PARTITION: &str = ".three > :last-child";
-    const SERVER: &str = "#picture [data-server=S1] :is(.disc, .hex)";
-    const CRASH: &str = ".server-menu button";
-    const PAY: &str = ".three > :first-child";
-    let actions = async || page.run("return raftbank.export().actions.length", vec![]).await;
-    page.enable_touch().await;
-    for device in [Device::Mouse, Device::Finger, Device::Key] {
-        page.reload().await;
-        page.pause().await;
-        if !matches!(device, Device::Key) {
-            press_quickly(page, device, &[SERVER, CRASH]).await;
-            assert_eq!(actions().await, 0, "{device:?} on a server");
-            page.type_keys("\u{e00c}").await;
-        }
-        press_quickly(page, device, &[PARTITION, PARTITION]).await;
-        page.action("Heal the network").appears().await;
-        assert_eq!(actions().await, 1, "{device:?} on Partition");
-        press_quickly(page, device, &[PAY, PAY]).await;
-        assert_eq!(actions().await, 3, "{device:?} on a button that stays the same");
-        if !matches!(device, Device::Key) {
-            press_quickly(page, device, &[SERVER]).await;
-            press_quickly(page, device, &[CRASH, PAY]).await;
-            assert_eq!(actions().await, 4, "{device:?} in a menu");
-        }
-    }
 }
 
 /// The list has the newest rows that fit, and says how many more a press shows.

@@ -33,7 +33,7 @@ pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage
             if results.rows.len() > rows_shown {
                 <p class="grade-more">
                     { format!("{rows_shown} of {} rows are shown. The CSV has them all.", results.rows.len()) }
-                    <button class="button" onclick={link.callback(|_| Message::ShowMore)}>{ "Show more" }</button>
+                    <button class="button" data-repeats="" onclick={link.callback(|_| Message::ShowMore)}>{ "Show more" }</button>
                 </p>
             }
         </>

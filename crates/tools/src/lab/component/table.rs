@@ -90,7 +90,7 @@ pub(crate) fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
                     <p>{ "Each box is an entry, and t2 means term 2. Press one to change it." }</p>
                     <p class="lab-wide">{ "Space goes to the next entry. Backspace removes an empty one." }</p>
                     <p>
-                        <button class="why" disabled={rows.len() >= MAX_LOGS} onclick={edit(Edit::AddServer)}>{ "Add a server" }</button>
+                        <button class="why" data-repeats="" disabled={rows.len() >= MAX_LOGS} onclick={edit(Edit::AddServer)}>{ "Add a server" }</button>
                         <button class="why" disabled={rows.len() == 1} onclick={edit(Edit::RemoveServer)}>{ "Remove " }{ last_name.unwrap_or_default() }</button>
                     </p>
                     { settings(lab, link) }
@@ -217,7 +217,7 @@ fn row(
             <>{ for (0..length).map(|column| html! { <td>{ field(lab, &name, (at, column), link) }</td> }) }</>
             <td colspan={(columns + 1 - length).to_string()}>
                 if length < MAX_ENTRIES {
-                    <button id={format!("lab-add-{at}")} class="lab-add" aria-label={format!("Add an entry to {name}")} onclick={append}>{ "+" }</button>
+                    <button id={format!("lab-add-{at}")} class="lab-add" data-repeats="" aria-label={format!("Add an entry to {name}")} onclick={append}>{ "+" }</button>
                 }
             </td>
             { vote.unwrap_or_default() }

@@ -106,7 +106,7 @@ pub(crate) fn timeline(
     html! {
         <section class="time" aria-label="Timeline">
             { icon_button("play", icon, name, play) }
-            <span class="nudge">
+            <span class="nudge" data-repeats="">
                 { icon_button("", Icon::StepBack, "Previous line", seek(Seek::StepBack)) }
                 { icon_button("", Icon::Step, "Next line", seek(Seek::Step)) }
             </span>

@@ -44,7 +44,7 @@ pub(crate) fn Report(Props { sidebar, send }: &Props) -> Html {
                 <p class="prose">{ typeset(details) }</p>
             }
             if sidebar.has_other_finding {
-                <div class="actions"><button class="button" onclick={next}>{ "Next violation" }</button></div>
+                <div class="actions"><button class="button" data-repeats="" onclick={next}>{ "Next violation" }</button></div>
             }
             <>{ for sidebar.sections.iter().map(|shown| section(shown, send)) }</>
             if !sidebar.notices.is_empty() {

@@ -43,7 +43,7 @@ pub(crate) fn timeline_bar_with_note(
             { branches(timeline, send) }
             { icon_button("play", icon, name, press(send, Command::Play(!playing))) }
             if !playing || timeline.is_past {
-                <span class="nudge">
+                <span class="nudge" data-repeats="">
                     { icon_button("", Icon::StepBack, "Step back", press(send, step_back)) }
                     { icon_button("", Icon::Step, "Step", press(send, Command::Step)) }
                 </span>

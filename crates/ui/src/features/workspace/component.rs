@@ -134,14 +134,17 @@ pub fn heights(tab: Tab, heights: &IndexRange, send: &Callback<Command>) -> Html
         return Html::default();
     }
     let show = |to: Position| press(send, Command::Dock(WorkspaceCommand::Show(tab, to)));
+    let turn = |icon: Icon, name: &'static str, to| {
+        html! { <button type="button" class="turn" data-repeats="" aria-label={name} title={name} onclick={show(to)}>{ icon.view() }</button> }
+    };
     let [earlier, later] = heights.neighbours();
     let follows = heights.is_at_newest();
     let follow = if follows { Position::UpTo(newest) } else { Position::Newest };
     html! {
         <div class="heights">
-            { for earlier.map(|to| icon_button("turn", Icon::Back, "Earlier blocks", show(to))) }
+            { for earlier.map(|to| turn(Icon::Back, "Earlier blocks", to)) }
             <span>{ format!("Blocks {first}–{last}") }</span>
-            <>{ for later.map(|to| icon_button("turn", Icon::Onward, "Later blocks", show(to))) }</>
+            <>{ for later.map(|to| turn(Icon::Onward, "Later blocks", to)) }</>
             <button type="button" aria-pressed={follows.to_string()} onclick={show(follow)}>{ "Follow the newest" }</button>
         </div>
     }

@@ -174,7 +174,7 @@ fn chip(
     let onclick =
         position.map(|position| press(send, Command::Strip(StripCommand::Show(position))));
     html! {
-        <button type="button" class={classes!("block-chip", which)} aria-label={name.clone()} title={name}
+        <button type="button" class={classes!("block-chip", which)} data-repeats="" aria-label={name.clone()} title={name}
             aria-disabled={position.is_none().to_string()} {onclick}>{ label }</button>
     }
 }

@@ -96,8 +96,6 @@ fn handle_key(event: &KeyboardEvent, server: ServerId, send: &Callback<Command>)
             send.emit(CLOSE);
             None
         }
-        // The key that opened the menu is still held.
-        "Enter" | " " if event.repeat() => None,
         _ => return,
     };
     event.prevent_default();

@@ -134,7 +134,7 @@ pub(crate) fn PayCard(props: &Props) -> Html {
             let amount = input::amount(typed).unwrap_or(0);
             edit.emit(amount.saturating_add_signed(by).max(1).to_string());
         });
-        html! { <button type="button" aria-label={name} {onclick}>{ sign }</button> }
+        html! { <button type="button" data-repeats="" aria-label={name} {onclick}>{ sign }</button> }
     };
     let names: Vec<(AccountId, &'static str)> =
         others.iter().map(|other| (*other, other.name())).collect();

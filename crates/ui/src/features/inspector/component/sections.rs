@@ -239,7 +239,7 @@ pub(crate) fn chain(inspector: &Inspector, send: &Callback<Command>) -> Html {
     let Some(chain) = &inspector.chain else { return Html::default() };
     let page = |to: Option<u64>, words: &'static str| {
         let onclick = press(send, Command::Blocks(to));
-        html! { <button type="button" class="why" {onclick}>{ words }</button> }
+        html! { <button type="button" class="why" data-repeats="" {onclick}>{ words }</button> }
     };
     let cell = |cell: &Cell| {
         let block = Selection::Block(chain.server, Index(cell.height));

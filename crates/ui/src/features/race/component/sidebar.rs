@@ -57,7 +57,7 @@ pub(super) fn view(
                 <button class="button" onclick={press(tell, if is_counting { Message::Cancel } else { Message::Count })}>
                     if is_counting { { "Cancel" } } else { { format!("Run {} attacks", thousands(TRIALS)) } }
                 </button>
-                <button class="button go" onclick={press(tell, Message::AnotherAttack)}>{ "Watch another" }</button>
+                <button class="button go" data-repeats="" onclick={press(tell, Message::AnotherAttack)}>{ "Watch another" }</button>
             </div>
             if let Some(error) = &page.error {
                 <p class="notice" role="alert">{ error }</p>

@@ -40,8 +40,8 @@ pub fn view(
             <div class="view-filter" role="toolbar" aria-label="Legend">
                 { legend }
                 <span class="zoom">
-                    <button aria-label="Zoom out" title="Zoom out" onclick={show(axis.zoomed(1.0 / ZOOM_STEP))}>{ "−" }</button>
-                    <button aria-label="Zoom in" title="Zoom in" onclick={show(axis.zoomed(ZOOM_STEP))}>{ "+" }</button>
+                    <button data-repeats="" aria-label="Zoom out" title="Zoom out" onclick={show(axis.zoomed(1.0 / ZOOM_STEP))}>{ "−" }</button>
+                    <button data-repeats="" aria-label="Zoom in" title="Zoom in" onclick={show(axis.zoomed(ZOOM_STEP))}>{ "+" }</button>
                     <button aria-pressed={axis.is_whole().to_string()} onclick={show(axis.toggled())}>{ show_all }</button>
                     { extra }
                 </span>

@@ -52,7 +52,9 @@ pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
 /// none.
 fn before(log: &Log, older: Callback<MouseEvent>) -> Html {
     let content = match log.before {
-        Before::Older => html! { <button type="button" onclick={older}>{ "Older lines" }</button> },
+        Before::Older => {
+            html! { <button type="button" data-repeats="" onclick={older}>{ "Older lines" }</button> }
+        }
         Before::Forgotten => html! { "Earlier events are no longer in memory." },
         Before::Nothing if log.lines.is_empty() => html! { "No results." },
         Before::Nothing => return Html::default(),
