@@ -7,13 +7,10 @@ use super::error::{PaymentFileError, Problem, Result};
 use super::header::{self, COLUMNS, Column};
 use super::layout::{Cells, Layout, header_positions};
 use super::other_lines as other;
-use super::{MAX_PAYMENTS, Reading, amount};
-use raftbank_bank::bank::history::Payment;
+use super::{Reading, amount};
+use raftbank_bank::bank::history::{MAX_LINES, Payment};
 use raftbank_bank::base::quote;
 use raftbank_text::{list, plural};
-
-/// The most lines that are not blank. It leaves room for comments beside each payment.
-const LINES_MAX: usize = 3 * MAX_PAYMENTS;
 
 /// The number of lines that tell a list of payments from another file.
 const LINES_SAMPLED: usize = 300;
@@ -36,8 +33,8 @@ struct Body<'a> {
 
 /// Reads the payments of a text whose line endings are normalized.
 pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
-    let lines: Vec<_> = cells::lines(text).take(LINES_MAX + 1).collect::<Result<_, _>>()?;
-    if let Some(extra) = lines.get(LINES_MAX) {
+    let lines: Vec<_> = cells::lines(text).take(MAX_LINES + 1).collect::<Result<_, _>>()?;
+    if let Some(extra) = lines.get(MAX_LINES) {
         return Err(PaymentFileError::TooMany { line: extra.number });
     }
     let layout = &Layout::of(&lines);

@@ -413,6 +413,7 @@ fn the_number_of_payments_is_bounded() {
     let lines = |count| format!("from to amount\n{}", "A B 1\n".repeat(count));
     assert_eq!(read(&lines(0)), Err(PaymentFileError::Empty));
     assert_eq!(read_opening(&lines(0)).unwrap().payments, []);
+    assert_eq!(read_opening(&lines(4 * MAX_PAYMENTS)).unwrap().payments.len(), 4 * MAX_PAYMENTS);
     assert_eq!(read(&lines(MAX_PAYMENTS)).unwrap().payments.len(), MAX_PAYMENTS);
     assert_eq!(read(&lines(2 * MAX_PAYMENTS)), Err(PaymentFileError::TooMany { line: 10_002 }));
 }
