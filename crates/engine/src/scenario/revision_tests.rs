@@ -26,7 +26,7 @@ fn played_on(text: &str, origin: TextOrigin) -> Result<u32, ScenarioError> {
     let scenario = Scenario::parse(text).unwrap();
     let mut preparation = Preparation::of(&scenario, origin, u64::MAX).unwrap();
     while !preparation.advance(1000)? {}
-    Ok(preparation.into_lesson().revision().0.into())
+    Ok(preparation.into_lesson().revision().0)
 }
 
 fn on_revision_7(text: &str) -> String {
