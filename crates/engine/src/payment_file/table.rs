@@ -81,10 +81,11 @@ pub(super) fn resembles_payments(text: &str) -> bool {
     let mut rows = cells::rows(&lines, layout.separator);
     rows.retain(|row| !row.line().has_hash());
     // A table with other columns, or with sentences such as `Ann pays Ben 3`, gets an error that says so.
-    let is_of_payment = |word: &&str| amount::is_numeric(word) || of_bank(word).is_some();
     let is_tabular = |row: &&Row| match &row.line().words()[..] {
         _ if row.is_delimited() => row.cells.len() >= 3,
-        words => words.len() <= 5 && words.iter().any(is_of_payment),
+        words if words.len() > 5 => false,
+        [payer, ..] if of_bank(payer).is_some() => true,
+        words => words.iter().any(|word| amount::is_numeric(word)),
     };
     layout.header.is_some()
         || rows.iter().any(|row| layout.payment(row).is_some())
