@@ -67,7 +67,7 @@ fn the_swarm_finds_the_flood_of_revision_7() {
     let mut options = PLAIN;
     options.rules.revision = Revision(7);
     let failure = run_with(seed, &options).expect_err("a liar floods the network");
-    assert!(failure.wrong.why.starts_with("flood:"), "{}", failure.wrong);
+    assert!(failure.wrong.why.starts_with("a flood of messages"), "{}", failure.wrong);
     assert_eq!(run_with(seed, &PLAIN).err().map(|failure| failure.wrong), None);
 }
 
