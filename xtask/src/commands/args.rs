@@ -98,7 +98,7 @@ pub(super) struct TestOptions {
     /// With --all, leaves out the steps of a plain `cargo xtask test`.
     #[arg(long, requires = "all")]
     pub rest: bool,
-    /// Runs the checks of a release instead: all random cases, other systems, the archive and the API.
+    /// Runs the checks of a release instead: all random cases, other systems, the archive and updates.
     #[arg(long, conflicts_with_all = ["all", "explore"])]
     pub release: bool,
     /// Runs the checks whose results vary instead: new seeds, live clusters and long measurements.
