@@ -486,14 +486,14 @@ pub(crate) async fn the_profile_of_0_8_keeps_its_banks_its_attacks_and_its_homew
     page.sidebar().shows("he unsaved bank is gone").await;
     wait_for_bank(page, WITH_ALL_NAMES, "Guided").await;
     page.region("Your attacks").shows("6 survived, 1 lost money").await;
-    assert_eq!(listed(page, "name").await, json!(["Guided", "Everything “Zürich”"]));
+    assert_eq!(listed(page, "name").await, json!(["Everything “Zürich”", "Guided"]));
 
     page.open_from_learn("Hand in your answers").await;
     let unpack = async |link: &str| page.run(UNPACK_HOMEWORK, vec![link.trim().into()]).await;
     let link = homework_link(page).await;
     assert_eq!(unpack(&link).await, unpack(&sample("homework.link")).await);
 
-    let other = listed(page, "id").await[1].clone();
+    let other = listed(page, "id").await[0].clone();
     page.run("return raftbank.openBank(arguments[0])", vec![other]).await;
     wait_for_bank(page, WITH_ALL_NAMES, "Everything “Zürich”").await;
 }
@@ -555,10 +555,11 @@ pub(crate) async fn a_script_gets_the_results_of_0_8(page: &Page) {
         without_prose(&mut results);
         results
     };
+    let link = sample("runs/every_action.link");
+    let (_, fragment) = link.trim().split_once('#').expect("a link has a fragment");
     let open = async |name: &str| {
         let run = read_json(&format!("{WITH_ALL_NAMES}/{name}"));
-        page.go_afresh(&format!("{}{}", page.address(), sample("runs/every_action.link").trim()))
-            .await;
+        page.go_afresh(&format!("{}#{fragment}", page.address())).await;
         page.wait_until("the link is open", async || page.state().await["seed"] == 8).await;
         if name != "runs/every_action.run.json" {
             page.run("return raftbank.load(arguments[0])", vec![run]).await;
