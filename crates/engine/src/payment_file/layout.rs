@@ -29,20 +29,26 @@ pub(super) fn header_positions(row: &Row) -> Option<[usize; 3]> {
     header::positions(&row.cells).filter(|_| !is_prose && !row.filled().into_iter().any(is_numeric))
 }
 
+/// Whether a row was split into more words than its own line or the next one has cells. Those words
+/// head no columns, although a sentence may have the three names too.
+fn is_sentence(row: &Row, lines: &[Line]) -> bool {
+    let width = |line: &[Line]| {
+        let rows = Separator::ALL.into_iter().flat_map(|separator| cells::rows(line, separator));
+        rows.map(|row| row.cells.len()).find(|width| *width >= 3).unwrap_or(3)
+    };
+    let next = lines.chunks(1).find(|next| next[0].number > row.line().number);
+    !row.is_delimited() && row.cells.len() > width(row.lines).min(width(next.unwrap_or_default()))
+}
+
 impl<'a> Layout<'a> {
     pub(super) fn of(lines: &'a [Line<'a>]) -> Self {
         let leading = |lines: &'a [Line<'a>], separator| {
             let mut counted = (0..lines.len()).filter(|position| !lines[*position].has_hash());
             cells::rows(&lines[..counted.nth(LEADING_LINES).unwrap_or(lines.len())], separator)
         };
-        // A sentence may have the three names too, but more words than the line below it.
-        let is_sentence = |row: &Row| {
-            let next = lines.iter().find(|line| line.number > row.line().number);
-            let words = next.map_or(0, |line| line.content.split_whitespace().count());
-            !row.is_delimited() && row.cells.len() > words.max(3)
-        };
         let rows = Separator::ALL.into_iter().flat_map(|separator| leading(lines, separator));
-        let headers = rows.filter(|row| header_positions(row).is_some() && !is_sentence(row));
+        let headers =
+            rows.filter(|row| header_positions(row).is_some() && !is_sentence(row, lines));
         let header = headers.min_by_key(|row| {
             (!row.is_delimited() && row.cells.len() > 3, row.line().has_hash(), row.line().number)
         });

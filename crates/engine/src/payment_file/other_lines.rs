@@ -83,12 +83,13 @@ fn names_other_order(words: &[&str]) -> bool {
 }
 
 /// Whether a line is a comment. One that begins with a name of the file, such as `#1002`, is none.
-pub(super) fn is_comment(row: &Row, names: &Accounts) -> Result<bool> {
+pub(super) fn is_comment(row: &Row, layout: &Layout, names: &Accounts) -> Result<bool> {
     let (cells, text) = (row.filled(), row.line().text());
     let is_of_payment = |cell: &&str| amount::is_numeric(cell) || names.count(cell) > 0;
+    let begins_with_amount = layout.positions[Column::Amount as usize] == 0;
     let may_be_row = row.cells.len() >= 3
         && cells.len() > 1
-        && (row.is_delimited() || cells[1..].iter().any(is_of_payment));
+        && (row.is_delimited() || begins_with_amount || cells[1..].iter().any(is_of_payment));
     if !text.starts_with('#') || (cells[0].starts_with('#') && names.count(cells[0]) > 0) {
         Ok(false)
     } else if text.starts_with("# ") || !may_be_row {

@@ -102,7 +102,7 @@ impl<'a> Body<'a> {
         }
         // Without any payment, the error is for the first row that has a digit.
         let first = |is_row: &dyn Fn(&Row) -> bool| {
-            let is_comment = |row| other::is_comment(row, self.names) == Ok(true);
+            let is_comment = |row| other::is_comment(row, self.layout, self.names) == Ok(true);
             rows.iter().position(|row| !is_comment(row) && is_row(row))
         };
         let payment = first(&|row| self.layout.payment(row).or(self.typed(row)).is_some());
@@ -128,7 +128,7 @@ impl<'a> Body<'a> {
             return if positions == layout.positions { Ok(()) } else { Err(Problem::SecondHeader) };
         }
         self.check_quotes(row)?;
-        if other::is_comment(row, names)? {
+        if other::is_comment(row, layout, names)? {
             return Ok(());
         }
         if other::is_statement(row.line()) {

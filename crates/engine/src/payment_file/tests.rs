@@ -140,6 +140,11 @@ fn a_title_is_skipped_and_orders_nothing() {
             assert!(read(&text).unwrap().notes.concat().contains("Line 1 is skipped"), "{text}");
         }
     }
+    // These six words head no columns, although the row has six words too.
+    for row in ["\"Ann Lee\" \"Cost centre 7\" 1", "Ann Lee, Cost centre 7, 1"] {
+        assert_refused(&format!("Amount to send from each account\n{row}"), 1, "is a title");
+    }
+    assert_refused("Value\tSender of payee\tSeller\n1\tRay Bo\tAnn Lee", 1, "which column");
     // Above a header, a title may have any shape.
     for title in ["To, and, from", "Payee payer list", "Test case 1", "Transfers to Bob from Alice"]
     {
@@ -339,6 +344,7 @@ fn a_wrong_row_gets_its_line_and_its_cause() {
         ("Ann Lee\t\t10\nAnn Lee\tBo\t1", 1, "receiver is empty"),
         ("No,From,To,Amount\n1,2,3,", 2, "amount is empty"),
         ("A,B,1\n#REF!,B,5", 2, "error value"),
+        ("amount from to\n1 A B\n#REF! Erin Frank", 3, "error value"),
         ("A;B;1\n#NV;B;5", 2, "error value"),
         ("A B 1\n#N/A B 5", 2, "error value"),
         ("Alice Bob 1,000", 1, "digits"),
