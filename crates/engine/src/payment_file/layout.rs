@@ -40,31 +40,56 @@ fn is_sentence(row: &Row, lines: &[Line]) -> bool {
     !row.is_delimited() && row.cells.len() > width(row.lines).min(width(next.unwrap_or_default()))
 }
 
+/// Returns the rows of the first [`LEADING_LINES`].
+fn leading<'a>(lines: &'a [Line<'a>], separator: Separator) -> Vec<Row<'a>> {
+    let mut counted = (0..lines.len()).filter(|position| !lines[*position].has_hash());
+    cells::rows(&lines[..counted.nth(LEADING_LINES).unwrap_or(lines.len())], separator)
+}
+
+fn find_header<'a>(lines: &'a [Line<'a>]) -> Option<Row<'a>> {
+    let rows = Separator::ALL.into_iter().flat_map(|separator| leading(lines, separator));
+    let headers = rows.filter(|row| header_positions(row).is_some() && !is_sentence(row, lines));
+    headers.min_by_key(|row| {
+        (!row.is_delimited() && row.cells.len() > 3, row.line().has_hash(), row.line().number)
+    })
+}
+
+/// Whether tabs, semicolons or bars split half of the lines. A comma then belongs to its cell.
+fn has_other_delimiter(lines: &[Line]) -> bool {
+    let mut others = Separator::ALL.into_iter().take_while(|other| *other != Separator::COMMA);
+    others.any(|separator| {
+        let mut rows = leading(lines, separator);
+        rows.retain(|row| !row.line().has_hash());
+        let is_split = |row: &&Row| row.cells.len() >= 3 && row.filled().len() > 1;
+        2 * rows.iter().filter(is_split).count() >= rows.len().max(1)
+    })
+}
+
 impl<'a> Layout<'a> {
     pub(super) fn of(lines: &'a [Line<'a>]) -> Self {
-        let leading = |lines: &'a [Line<'a>], separator| {
-            let mut counted = (0..lines.len()).filter(|position| !lines[*position].has_hash());
-            cells::rows(&lines[..counted.nth(LEADING_LINES).unwrap_or(lines.len())], separator)
-        };
-        let rows = Separator::ALL.into_iter().flat_map(|separator| leading(lines, separator));
-        let headers =
-            rows.filter(|row| header_positions(row).is_some() && !is_sentence(row, lines));
-        let header = headers.min_by_key(|row| {
-            (!row.is_delimited() && row.cells.len() > 3, row.line().has_hash(), row.line().number)
-        });
+        let header = find_header(lines);
         let positions = header.as_ref().and_then(header_positions).unwrap_or([0, 1, 2]);
 
-        // The separator is the one that makes most lines payments, or else most lines rows.
+        // The separator is the one that makes most lines payments, or else most lines rows. The
+        // header's wins a tie.
         let start = header.as_ref().map_or(0, |header| header.line().number);
         let below = &lines[lines.partition_point(|line| line.number < start)..];
         let fit = |layout: &Self| {
             let mut rows = leading(below, layout.separator);
             rows.retain(|row| !row.line().has_hash() && row.cells.len() >= 3);
-            let payments = rows.iter().filter_map(|row| layout.payment(row)).count();
-            (payments, if layout.separator == Separator::Spaces { 1 } else { 2 * rows.len() })
+            let has_paired_quotes = |cell: &&str| cell.matches('"').count().is_multiple_of(2);
+            let payments = rows.iter().filter_map(|row| layout.payment(row));
+            let payments = payments.filter(|cells| cells.iter().all(has_paired_quotes)).count();
+            let is_of_header = header.as_ref().is_some_and(|row| row.separator == layout.separator);
+            let rows = if layout.separator == Separator::Spaces { 1 } else { 2 * rows.len() };
+            (payments, payments > 0 && is_of_header, rows)
         };
+        let may_be_comma = header.as_ref().is_some_and(|row| row.separator == Separator::COMMA)
+            || !has_other_delimiter(below);
+        let separators =
+            Separator::ALL.into_iter().rev().filter(|it| may_be_comma || *it != Separator::COMMA);
         let with = |separator| Self { separator, header: header.clone(), positions };
-        Separator::ALL.into_iter().rev().map(with).max_by_key(fit).expect("there are separators")
+        separators.map(with).max_by_key(fit).expect("there are separators")
     }
 
     /// Returns a row's cells if it has the shape of a payment: two names and a number.
