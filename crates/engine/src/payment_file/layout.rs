@@ -86,8 +86,10 @@ impl<'a> Layout<'a> {
         };
         let may_be_comma = header.as_ref().is_some_and(|row| row.separator == Separator::COMMA)
             || !has_other_delimiter(below);
-        let separators =
-            Separator::ALL.into_iter().rev().filter(|it| may_be_comma || *it != Separator::COMMA);
+        let separators = Separator::ALL
+            .into_iter()
+            .rev()
+            .filter(|separator| may_be_comma || *separator != Separator::COMMA);
         let with = |separator| Self { separator, header: header.clone(), positions };
         separators.map(with).max_by_key(fit).expect("there are separators")
     }
