@@ -43,7 +43,7 @@ pub struct Preparation {
     min_progress: f64,
     /// The failure of the first attempt, kept while older engine revisions are tried.
     first_failure: Option<Box<Failure>>,
-    /// What a pass on an older revision means. Without it, none is tried.
+    /// The meaning of a pass on an older revision. `None` if older revisions are not tried.
     older_pass: Option<OlderPass>,
     /// The search for the reason why an intended answer is wrong, which delays that error.
     inquiry: Option<Inquiry>,

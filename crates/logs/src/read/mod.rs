@@ -64,7 +64,7 @@ const HEAD_BYTES: usize = 1024;
 /// A log parser that accepts chunks of any size. [`FileSet`] does the same for several files, which
 /// may be compressed.
 ///
-/// It only collects text until the input ends, since only then is it known which part fits.
+/// Parsing starts when the input ends, because each file's share of the limit depends on all files.
 #[derive(Debug, Default)]
 pub struct Reader {
     decoder: Decoder,
@@ -75,7 +75,7 @@ pub struct Reader {
     parser: Parser,
 }
 
-/// What is known of the current file from its first bytes.
+/// The result of inspecting the current file's first bytes.
 #[derive(Clone, Debug)]
 enum Start {
     /// They are too few to tell whether the file is text.

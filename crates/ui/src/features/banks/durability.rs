@@ -4,7 +4,7 @@
 /// The state of the journal, the bank's copy that the browser flushes to the real disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Durability {
-    /// It has flushed everything that the servers have written.
+    /// All of the servers' writes are flushed.
     #[default]
     Flushed,
     /// A flush is under way, and the picture waits for it.

@@ -33,8 +33,8 @@ pub(crate) struct Receipt {
 enum Comparison {
     /// A server has committed its block.
     Agrees,
-    /// It is from this run, and these servers' chains conflict with it. `conviction` proves that a
-    /// server lied, if any does.
+    /// The receipt is from this run, and conflicts with these servers' chains. `conviction` is the
+    /// proof of a lie, if there is one.
     Contradicted {
         by: Vec<ServerId>,
         conviction: Option<Box<Conviction>>,
