@@ -3,7 +3,7 @@
 use super::amount::is_error_value;
 use super::currency::Currencies;
 use super::error::{PaymentFileError, Problem};
-use unicode_normalization::UnicodeNormalization;
+use super::unicode;
 
 /// The most bytes in a line. A spreadsheet may add 16,384 empty cells.
 pub(super) const LINE_BYTES_MAX: usize = 20_000;
@@ -70,7 +70,8 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Result<Line<'_>, Payment
 fn plain(text: &str) -> String {
     // In a table with ASCII separators, a full-width comma is part of a cell.
     let has_delimiter = text.contains(DELIMITERS);
-    let letters = text.nfc().filter(|letter| !INVISIBLE.contains(*letter));
+    let composed = unicode::composed(text);
+    let letters = composed.chars().filter(|letter| !INVISIBLE.contains(*letter));
     let narrow = |letter| match letter {
         '“' | '”' | '„' if !text.contains('"') => '"',
         '‘' | '’' => '\'',

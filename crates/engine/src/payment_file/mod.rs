@@ -6,7 +6,7 @@
 //!
 //! | module | decides |
 //! |---|---|
-//! | `cells` | the lines, and the cells of each |
+//! | `cells`, `unicode` | the lines, the cells of each, and one spelling for each letter |
 //! | `header`, `layout` | the header, the separator, and the three cells of a row |
 //! | `other_lines` | which lines are titles, comments and totals |
 //! | `accounts`, `slips`, `amount`, `currency` | what a cell means |
@@ -29,6 +29,7 @@ mod slips;
 mod table;
 #[cfg(test)]
 mod tests;
+mod unicode;
 
 pub use error::{PaymentFileError, Problem};
 pub use header::Column;

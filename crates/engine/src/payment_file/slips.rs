@@ -1,8 +1,8 @@
 //! Finds names that may be a slip for another. Such a name would pay from an account of its own.
 
 use super::accounts::{self, Name, is_number};
+use super::unicode;
 use strsim::{levenshtein, osa_distance};
-use unicode_normalization::UnicodeNormalization;
 
 /// The length from which a name is not compared letter by letter, which takes quadratic time.
 const LONG_NAME: usize = 64;
@@ -32,8 +32,8 @@ pub(super) fn meant<'a>(name: &'a Name, names: &'a [Name]) -> impl Iterator<Item
 /// part of the other, as `Ann` is of `Ann Lee`.
 fn is_respelling(one: &Name, other: &Name) -> bool {
     let words = |name: &Name| -> Vec<String> {
-        let is_accent = |letter: &char| ('\u{300}'..='\u{36f}').contains(letter);
-        let plain: String = name.key.nfd().filter(|letter| !is_accent(letter)).collect();
+        let is_accent = |letter: char| ('\u{300}'..='\u{36f}').contains(&letter);
+        let plain = unicode::decomposed(&name.key).replace(is_accent, "");
         let words = plain.split(|letter: char| letter.is_ascii() && !letter.is_alphanumeric());
         words.filter(|word| !word.is_empty()).take(LONG_NAME).map(str::to_owned).collect()
     };
