@@ -94,7 +94,8 @@ impl Lessons {
         self.play_on(lesson, if is_course { Revision::CURRENT } else { revision }, steps)
     }
 
-    /// Replays the solution of `work`, whose JSON has this digest. The verdict is that of
+    /// Replays the solution of `work`, whose JSON has this digest, and returns the verdict with the
+    /// engine revision that gave it. That is the verdict of
     /// [`Regrading`](raftbank_engine::scenario::Regrading), but the jobs are shared and limited.
     pub(crate) fn solve(
         &mut self,
@@ -102,7 +103,7 @@ impl Lessons {
         solution: &Submission,
         digest: Hash,
         steps: &mut u64,
-    ) -> Result<Finished<Verdict>, Pending> {
+    ) -> Result<Finished<(Verdict, Revision)>, Pending> {
         let mut first_result = None;
         let mut cost = 0;
         for revision in solution.revisions() {
@@ -122,13 +123,13 @@ impl Lessons {
                     let solving = solving.or_insert_with(|| Solving::new(&task, solution, steps));
                     let solved = solving.advance(self.cost_max, steps).ok_or(Pending::Steps)?;
                     cost += solved.cost;
-                    solved.result
+                    solved.result.map(|verdict| (verdict, task.revision))
                 }
                 // Nobody has solved a challenge on a revision that cannot play it.
                 Err(GradeError::Lesson(_)) => continue,
                 Err(why) => Err(why),
             };
-            if matches!(result, Ok(Verdict::Solved(_))) {
+            if matches!(result, Ok((Verdict::Solved(_), _))) {
                 return Ok(Finished { result, cost });
             }
             first_result.get_or_insert(result);

@@ -5,7 +5,7 @@ use crate::row::one_line;
 use crate::task::Task;
 use crate::work::{Contents, Lesson, Rejected, Work};
 use crate::{Entry, GradeError, GradedLesson, Verdict};
-use raftbank_bank::base::Hash;
+use raftbank_bank::base::{Hash, Revision};
 use raftbank_engine::scenario::FirstAnswer;
 use std::collections::VecDeque;
 use std::fmt::Display;
@@ -96,6 +96,7 @@ impl Marking {
 
         // The solution is replayed, so that the verdict does not depend on what the link claims.
         let mut cost = played.cost;
+        let mut older_engine = None;
         let verdict = match (&work.solution, task.objection()) {
             (None, _) if task.challenge.is_none() => Ok(Verdict::Answered),
             (None, _) => Ok(Verdict::NotSolved("the link has no solution".to_owned())),
@@ -104,7 +105,10 @@ impl Marking {
             (Some(solution), None) => {
                 let solved = lessons.solve(work, solution, digest, steps)?;
                 cost += solved.cost;
-                solved.result
+                if let Ok((Verdict::Solved(_), revision)) = solved.result {
+                    older_engine = (revision < Revision::CURRENT).then_some(revision);
+                }
+                solved.result.map(|(verdict, _)| verdict)
             }
         };
         let verdict = match verdict {
@@ -119,6 +123,7 @@ impl Marking {
                 title,
                 marks: quiz.marks(&answers),
                 verdict,
+                older_engine,
                 outline: task.outline,
                 quiz,
                 answers,
@@ -160,6 +165,7 @@ fn unreadable(name: String, title: String, why: &dyn Display) -> GradedLesson {
         title,
         marks: Vec::new(),
         verdict,
+        older_engine: None,
         outline: None,
         quiz: Arc::default(),
         answers: Vec::new(),

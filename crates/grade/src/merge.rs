@@ -177,11 +177,16 @@ fn merged_row<'a>(
 fn merge_lesson(known: &mut GradedLesson, other: &GradedLesson) {
     if matches!((&known.verdict, &other.verdict), (Verdict::NotSolved(_), Verdict::Solved(_))) {
         known.verdict = other.verdict.clone();
+        known.older_engine = other.older_engine;
     }
 
     // A shared solution has no answers at all.
     if known.answers.is_empty() {
-        *known = GradedLesson { verdict: known.verdict.clone(), ..other.clone() };
+        *known = GradedLesson {
+            verdict: known.verdict.clone(),
+            older_engine: known.older_engine,
+            ..other.clone()
+        };
     }
     let own = known.answers.iter_mut().zip(&mut known.marks);
     for ((answer, mark), (other_answer, other_mark)) in

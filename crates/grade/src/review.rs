@@ -1,8 +1,9 @@
 //! Grades one solution and keeps its run, for the commands that go on to inspect that run.
 
-use crate::GradeError;
 use crate::lessons::Lessons;
 use crate::work::Lesson;
+use crate::{GradeError, row};
+use raftbank_bank::base::Revision;
 use raftbank_engine::scenario::{Grade, Regrading, Scenario, Submission};
 
 /// A replayed solution.
@@ -13,6 +14,17 @@ pub struct Review {
     /// The digest of the challenge's text, unless it is a challenge of the course.
     pub fingerprint: Option<String>,
     pub grade: Grade,
+}
+
+impl Review {
+    /// Describes the verdict in one line, as a row of a class does.
+    pub fn summary(&self) -> String {
+        let revision = self.grade.playback.run.config.rules.revision;
+        match &self.grade.result {
+            Ok(at) => row::solved(*at, (revision < Revision::CURRENT).then_some(revision)),
+            Err(why) => format!("not solved: {why}"),
+        }
+    }
 }
 
 /// Plays the challenge in `text`, and replays a solution of it. Only the steps are limited.

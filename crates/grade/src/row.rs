@@ -2,10 +2,10 @@
 
 use crate::questions::Quiz;
 use crate::read::SENDER;
-use raftbank_bank::base::{Hash, Time};
+use raftbank_bank::base::{Hash, Revision, Time};
 use raftbank_engine::scenario::library::{LIBRARY, core_path};
 use raftbank_engine::scenario::{FirstAnswer, Mark};
-use raftbank_text::count;
+use raftbank_text::{count, time};
 use std::sync::Arc;
 
 /// The most characters that are kept of any text.
@@ -56,6 +56,8 @@ pub struct GradedLesson {
     /// A mark for each question.
     pub marks: Vec<Mark>,
     pub verdict: Verdict,
+    /// The engine revision on which the challenge was solved, unless that is today's.
+    pub(crate) older_engine: Option<Revision>,
     /// The digest that the wordings of a teacher's lesson share.
     pub(crate) outline: Option<Hash>,
     pub(crate) quiz: Arc<Quiz>,
@@ -194,7 +196,7 @@ impl GradedLesson {
     pub fn summary(&self) -> String {
         let verdict = match &self.verdict {
             Verdict::Answered => None,
-            Verdict::Solved(at) => Some(format!("solved at {at}")),
+            Verdict::Solved(at) => Some(solved(*at, self.older_engine)),
             Verdict::NotSolved(why) => Some(format!("not solved: {why}")),
             Verdict::Unreadable(why) => Some(format!("cannot be read: {why}")),
         };
@@ -243,6 +245,12 @@ impl Totals {
         }
         totals
     }
+}
+
+/// Says when a challenge was solved, and on which engine revision if that is an older one.
+pub(crate) fn solved(at: Time, older_engine: Option<Revision>) -> String {
+    let engine = older_engine.map(|revision| format!(" on the older engine revision {revision}"));
+    format!("solved at {}{}", time::seconds(at.0, 3), engine.unwrap_or_default())
 }
 
 /// Returns a lesson's position in the course. All other lessons come after it.

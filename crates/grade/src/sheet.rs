@@ -95,9 +95,10 @@ pub(crate) fn csv(rows: &[Row], by_lesson: bool) -> String {
     if rows.iter().any(|row| row.together.is_some()) {
         columns.extend(counted_columns(rows));
     }
-    // It comes last, so that the columns of earlier releases keep their places.
+    // These come last, so that the columns of earlier releases keep their places.
     let account = |row: &Row| row.account.clone().unwrap_or_default();
     columns.extend(Column::new("account", rows, account).unless_empty());
+    columns.extend(Column::new("older engine", rows, older_engines).unless_empty());
 
     let mut text = csv_line(headings(&columns).iter());
     for row in 0..rows.len() {
@@ -205,6 +206,15 @@ fn failures(lessons: &[GradedLesson]) -> String {
         Verdict::Answered | Verdict::Solved(_) => None,
     });
     failures.collect::<Vec<_>>().join(" | ")
+}
+
+/// Names each challenge that was solved on an older engine, with the revision.
+fn older_engines(row: &Row) -> String {
+    let older = row
+        .lessons()
+        .iter()
+        .filter_map(|lesson| Some(format!("{}: revision {}", lesson.name, lesson.older_engine?)));
+    older.collect::<Vec<_>>().join(" | ")
 }
 
 fn notes_column(rows: &[Row]) -> Option<Column> {

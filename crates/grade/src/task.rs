@@ -30,6 +30,8 @@ pub(crate) struct Task {
     pub fingerprint: String,
     /// The [`Scenario::outline`] of a lesson from outside the course.
     pub outline: Option<Hash>,
+    /// The engine revision on which it was played.
+    pub revision: Revision,
     pub answer_key: AnswerKey,
     pub quiz: Arc<Quiz>,
     /// The challenge at the end of its set-up, from where each solution branches off.
@@ -209,6 +211,7 @@ impl Playing {
             title: lesson.title().to_owned(),
             fingerprint: self.fingerprint.clone(),
             outline: self.outline,
+            revision: lesson.revision(),
             answer_key: AnswerKey::of(&lesson),
             quiz: Arc::new(Quiz::of(&lesson, &address)),
             challenge: challenge.transpose()?,

@@ -40,8 +40,8 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
         name       lesson             result                                  core path                 link    notes
         Alice      who_may_lead       1 of 2 right: right, wrong              12 of 13 lessons missing  link 1
         Bob  [2J   who_may_lead       1 of 2 right: skipped, right            12 of 13 lessons missing  link 2
-        Carol      unseat_the_leader  solved at 773.041ms                     13 of 13 lessons missing  link 3  same name as link 4 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
-        Carol      unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  link 4  same name as link 3 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
+        Carol      unseat_the_leader  solved at 0.773 s                       13 of 13 lessons missing  link 3  same name as link 4 (together solved at 0.773 s; core path: 13 of 13 lessons missing)
+        Carol      unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  link 4  same name as link 3 (together solved at 0.773 s; core path: 13 of 13 lessons missing)
         (no name)                     cannot be read: a part of it is missing or altered. Some programs cut long addresses. Ask for the whole link again                            link 5
         (no name)                     cannot be read: it is a lesson's address, with neither answers nor a solution. Ask for the whole link from 'Hand in your answers'                            link 6
         Dave                          cannot be read: it answers the questions of another version of the lesson                            link 7

@@ -114,6 +114,11 @@ fn assert_same_output(output: &str, file: &str) {
         let (rows, released) = (csv_rows(output), csv_rows(&released));
         assert_eq!(rows.len(), released.len(), "{file}");
         for (row, released) in rows.iter().zip(released) {
+            // The release let a link's revision lift a `forbid`.
+            if row["name"] == "Crashes the leader on revision 7" {
+                assert_eq!(row["result"], "not solved");
+                continue;
+            }
             for (column, cell) in &released {
                 assert_eq!(row.get(column), Some(cell), "{column} of {file}: {released:?}");
             }

@@ -32,7 +32,8 @@ impl Annotations {
         statement: &Statement,
     ) {
         let Some(player) = player else { return };
-        player.past.is_ungraded = !self.is_lesson;
+        // Only a lesson's marks depend on the balances that an older release read.
+        player.past.former_meanings.balances_ignore_stopped &= self.is_lesson;
         match statement {
             Statement::Step(_) => player.lesson.next_view = self.views.pop_front().flatten(),
             Statement::Answer { .. } if self.marks.contains(&line) => {

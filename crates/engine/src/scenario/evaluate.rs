@@ -7,7 +7,7 @@ use super::Past;
 use super::condition::{Condition, Fate, ServerState};
 use super::shape::{ServerBalance, Shape};
 use raftbank_bank::bank::Verdict;
-use raftbank_bank::base::{Change, ClientId, ServerId};
+use raftbank_bank::base::{ClientId, ServerId};
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -29,7 +29,9 @@ impl Condition {
             Shape::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
             Shape::AllAgree => all_agree(world),
             Shape::Quiet => {
-                Self::AllAnswered.holds(world, past) && all_agree(world) && all_stored(world)
+                Self::AllAnswered.holds(world, past)
+                    && all_agree(world)
+                    && (past.former_meanings.quiet_ignores_disks || all_stored(world))
             }
             Shape::Members(membership) => most_advanced(world).is_some_and(|server| {
                 // A membership only counts once the block that introduces it is committed.
@@ -267,7 +269,7 @@ fn all_stored(world: &World) -> bool {
         let last = server.raft().last_index();
         server.raft().durable() >= last && server.applied() >= last
     };
-    !world.config().rules.has(Change::StoredWhenQuiet) || members.all(is_done)
+    members.all(is_done)
 }
 
 fn describe(id: ServerId, server: Option<&Server>) -> String {

@@ -16,7 +16,7 @@ use super::condition::{Condition, condition};
 use super::leader_line::LeaderLine;
 use super::statement::time;
 use super::{Moment, Past, ScenarioError};
-use raftbank_bank::base::{Change, ServerId, Span, Time};
+use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::values::{A_SPAN, number};
 use raftbank_sim::action::{Chaos, parse_action};
@@ -116,7 +116,7 @@ impl Forbidden {
         }
     }
 
-    pub(super) fn names_leader(&self) -> bool {
+    fn names_leader(&self) -> bool {
         LeaderLine::find(&self.words).is_some()
     }
 }
@@ -222,8 +222,7 @@ impl Attempt {
     }
 
     fn note_leader(&mut self, world: &World) {
-        let is_needed = self.goal.forbidden.iter().any(Forbidden::names_leader);
-        if is_needed && world.config().rules.has(Change::ForbidLeader) {
+        if self.goal.forbidden.iter().any(Forbidden::names_leader) {
             self.leader = world.view().leader().map(|leader| leader.id);
         }
     }

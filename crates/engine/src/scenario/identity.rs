@@ -74,7 +74,9 @@ impl Scenario {
         // A view is no statement, but its settings can decide an answer.
         let words = self.written_lines().map(|line| Vec::from_iter(line.split_whitespace()));
         let views: Vec<_> = words.filter(|words| words.first() == Some(&"show")).collect();
-        Hash::of(format!("{statements:?} {views:?}").as_bytes())
+        // Without its `revision=`, a challenge could be solved on another engine.
+        let pins: Vec<bool> = self.revision_pins().collect();
+        Hash::of(format!("{statements:?} {views:?} {pins:?}").as_bytes())
     }
 
     /// Returns a digest of the text, by which authors recognise their own challenge. Indentation

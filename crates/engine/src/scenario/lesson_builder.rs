@@ -240,7 +240,7 @@ impl LessonBuilder {
     pub(super) fn set_goal(&mut self, line: usize, goal: &Goal, at: &Simulation, past: &Past) {
         let from = Moment::of(at);
         // `deeds`, the number of actions in the solution, is known only at the end of the run.
-        let challenge = Challenge { goal: goal.clone(), from, past: past.clone(), deeds: 0 };
+        let challenge = Challenge { goal: goal.clone(), from, past: past.for_attempt(), deeds: 0 };
         self.challenge = Some((line, challenge));
     }
 
@@ -251,9 +251,13 @@ impl LessonBuilder {
     }
 
     /// Starts grading the solution.
-    pub(super) fn begin_attempt(&mut self, simulation: &Simulation) -> Result<(), PlayError> {
+    pub(super) fn begin_attempt(
+        &mut self,
+        simulation: &Simulation,
+        past: &Past,
+    ) -> Result<(), PlayError> {
         let (_, challenge) = self.challenge.as_ref().expect("a solution follows a goal");
-        let Challenge { goal, past, .. } = challenge;
+        let goal = &challenge.goal;
         if goal.reach.holds(simulation.world(), past) {
             return Err(PlayError::GoalAlreadyMet(goal.reach.clone()));
         }

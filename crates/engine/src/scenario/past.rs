@@ -2,7 +2,7 @@
 
 use super::chain_end::{BankChain, ChainEnd};
 use super::tally::Tally;
-use raftbank_bank::base::{Change, Index, Map, ServerId, Set};
+use raftbank_bank::base::{Change, Index, Map, Rules, ServerId, Set};
 use raftbank_bank::server::Fact;
 use raftbank_sim::check::{Accountability, Property};
 use raftbank_sim::sim::{Simulation, World};
@@ -21,15 +21,40 @@ pub struct Past {
     pub convicted: Set<ServerId>,
     pub(super) chain: BankChain,
     pub(super) tally: Tally,
-    /// Whether nobody is graded on this run, so that a wrong result need not be kept.
-    pub(super) is_ungraded: bool,
+    pub(super) former_meanings: FormerMeanings,
     /// The last index of each server's log.
     ends: Map<ServerId, Index>,
     /// The last event that was processed.
     last_event: EventId,
 }
 
+/// The conditions that meant something else in the release for which a text was written.
+///
+/// The text's own lines keep those meanings, because they decide where its run goes and which
+/// answers the student was told are right. A reader's attempt at a goal has none of them.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct FormerMeanings {
+    /// Whether `quiet` holds before the disks have stored the blocks.
+    pub quiet_ignores_disks: bool,
+    /// Whether `Alice 90` asks only the servers that are up.
+    pub balances_ignore_stopped: bool,
+}
+
 impl Past {
+    /// Creates the past for playing a text's own lines under these rules.
+    pub(super) fn for_text(rules: Rules) -> Self {
+        let former_meanings = FormerMeanings {
+            quiet_ignores_disks: !rules.has(Change::StoredWhenQuiet),
+            balances_ignore_stopped: !rules.has(Change::CommittedBalances),
+        };
+        Self { former_meanings, ..Self::default() }
+    }
+
+    /// Returns a copy for judging a reader's attempt, in which conditions have today's meaning.
+    pub(super) fn for_attempt(&self) -> Self {
+        Self { former_meanings: FormerMeanings::default(), ..self.clone() }
+    }
+
     /// Processes the events since the last call. Call this before the trace discards them.
     pub fn update(&mut self, simulation: &Simulation) {
         let committed = simulation.checkers().committed();
@@ -49,11 +74,10 @@ impl Past {
 
     /// Returns the chain whose balances a condition such as `Alice 90` tests.
     pub(super) fn tested_chain(&self, world: &World) -> Option<ChainEnd> {
-        if self.is_ungraded || world.config().rules.has(Change::CommittedBalances) {
-            self.chain.end(world)
-        } else {
-            ChainEnd::of_most_advanced(world)
+        if self.former_meanings.balances_ignore_stopped {
+            return ChainEnd::of_most_advanced(world);
         }
+        self.chain.end(world)
     }
 
     fn observe(&mut self, event: &Event) {

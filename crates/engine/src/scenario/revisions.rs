@@ -10,10 +10,14 @@
 //! first. The page shares only solutions that have won, so one that wins on any of them is solved.
 //! Otherwise the first result counts.
 //!
+//! The revision only replays the moves. Today's rules judge them: what `forbid` covers, and what
+//! the goal's condition means, are the same on every revision.
+//!
 //! # Caveats
 //!
-//! A link can name an older revision, and so win by a bug of an earlier release. It cannot change a
-//! cluster that says `revision=`.
+//! Nothing tells an honest old solution from a new one that names an old revision. Both get that
+//! revision's servers, with their bugs, unless the `cluster` says `revision=`. So a grade names an
+//! older revision on which it was earned.
 
 use super::{PreparedLesson, Scenario, Statement, SubmissionError};
 use raftbank_bank::base::Revision;

@@ -133,7 +133,7 @@ impl Player {
             opening: opening.clone(),
             simulation,
             transcript: Transcript::default(),
-            past: Past::default(),
+            past: Past::for_text(opening.config.rules),
             lesson: LessonBuilder::default(),
             last_event: EventId(0),
             pending: None,
@@ -266,7 +266,9 @@ impl Player {
             }
             Statement::Hint(hint) => self.lesson.goal_mut().hint = Some(hint.clone()),
             Statement::Success(why) => self.lesson.goal_mut().success = Some(why.clone()),
-            Statement::Solution => self.lesson.begin_attempt(&self.simulation).map_err(at(line))?,
+            Statement::Solution => {
+                self.lesson.begin_attempt(&self.simulation, &self.past).map_err(at(line))?;
+            }
             _ => {}
         }
         Ok(())

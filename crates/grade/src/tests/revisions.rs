@@ -1,4 +1,5 @@
-//! Tests that work gets the marks of the engine revision that it was done on.
+//! Tests that work is replayed on the engine revision that it was done on, and judged by today's
+//! rules.
 
 use super::*;
 use crate::{Mark, Verdict, review};
@@ -113,6 +114,77 @@ fn no_other_revision_is_tried_if_the_solution_or_the_challenge_names_one() {
 
     let from_before_grading = review(course, &named(0)).unwrap().grade.playback.run;
     assert_eq!(from_before_grading.config.rules.revision, Revision(2));
+}
+
+/// Returns the JSON of a solution that takes these actions on an engine revision. `wait` is no
+/// action, but lets the bank settle.
+fn moves(text: &str, revision: u32, actions: &[&str]) -> String {
+    let lesson = played(&pinned(text, revision));
+    let from = lesson.challenge().unwrap().from;
+    let mut replay = from.part_of(&lesson.last_run().run).replay().unwrap();
+    while !replay.advance(u64::MAX).unwrap() {}
+    let mut simulation = replay.into_simulation();
+    for action in actions {
+        match *action {
+            "wait" => _ = simulation.run_until(simulation.world().now() + Span::ms(500)),
+            action => simulation.act(parse_action(action).unwrap()).unwrap(),
+        }
+    }
+    let actions = simulation.world().actions()[from.actions..].to_vec();
+    Submission::new(actions).with_revision(Revision(revision)).to_json()
+}
+
+fn challenge(goal: &str, solution: &str) -> String {
+    format!(
+        "# Mine.\ncluster servers=3 seed=3 leader=S1\nrun until quiet\n\
+         goal \"Do it.\" reach {goal}\nsolution\n{solution}\n"
+    )
+}
+
+#[test]
+fn no_revision_changes_what_is_forbidden_or_what_the_goal_means() {
+    let pay = "Alice: transfer Bob 10 via S1";
+    let unseat = challenge("not S1 leads within 3s\nforbid crash leader", "isolate S1\nrun 2s");
+    // The servers that are up have missed the payment, but it is committed.
+    let unpaid = challenge("Alice 100 and S1 down and S2 down within 3s", "crash S1 S2");
+    let hide_payment = ["isolate S3", pay, "wait", "crash S1", "crash S2"];
+    // S3 hears of the commit at once, but takes too long to store the block.
+    let stored = challenge("Bob 110 and quiet within 3s", &format!("{pay}\nrun 1s"));
+    let cases: [(&str, &[&str], bool); 6] = [
+        (&unseat, &["isolate S1"], true),
+        (&unseat, &["crash S1"], false),
+        (&unpaid, &["crash S1", "crash S2"], true),
+        (&unpaid, &hide_payment, false),
+        (&stored, &[pay], true),
+        (&stored, &["disk S3 10s", pay], false),
+    ];
+    for (text, actions, is_solved) in cases {
+        for revision in 3..=Revision::CURRENT.0 {
+            let named = moves(text, revision, actions);
+            let unnamed = (revision <= 5).then(|| without_revision(&named, revision));
+            for json in unnamed.iter().chain([&named]) {
+                let verdict = verdict(text, json);
+                assert_eq!(matches!(verdict, Verdict::Solved(_)), is_solved, "{json}: {verdict:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_solution_on_an_older_engine_keeps_its_mark_and_says_so() {
+    let text = challenge("S3 down within 3s", "crash S3");
+    let class = |text: &str| graded(&solution_link(text, &moves(text, 7, &["crash S3"])));
+    let summary = summaries(&class(&text)).remove(0);
+    assert!(summary.ends_with(" s on the older engine revision 7"), "{summary}");
+    let csv = class(&text).csv();
+    assert!(csv.contains(",\"solved\",") && csv.ends_with(": revision 7\"\n"), "{csv}");
+}
+
+#[test]
+fn a_challenge_without_its_revision_is_no_other_wording_of_it() {
+    let text = challenge("S3 down within 3s", "crash S3");
+    let outline = |text: &str| Scenario::parse(text).unwrap().outline();
+    assert_ne!(outline(&text), outline(&pinned(&text, Revision::CURRENT.0)));
 }
 
 #[test]

@@ -115,13 +115,11 @@ pub enum Change {
     /// A client looks for a request from its record in the applied blocks before it calls the
     /// outcome unknown. It does not trust a block that a snapshot may have overruled.
     LookUpOutcomes,
-    /// In a scenario, `quiet` waits until each running member has stored and applied its blocks.
+    /// In a scenario's own lines, `quiet` waits until each running member has stored and applied its blocks.
     StoredWhenQuiet,
-    /// In a lesson, `Alice 90` is about the committed chain, and not only about the servers that
-    /// are up.
+    /// In a lesson's own lines, `Alice 90` is about the committed chain, and not only about the
+    /// servers that are up.
     CommittedBalances,
-    /// In a challenge, `forbid crash leader` applies to the server that leads.
-    ForbidLeader,
     /// A server that lies with two chains gives up the second one when its follower has a later term.
     DeposedTwinStaysGone,
 }
@@ -160,10 +158,9 @@ impl Change {
             Self::CompactByLogLength | Self::OpenTermForChange | Self::LookUpOutcomes => {
                 Revision(7)
             }
-            Self::StoredWhenQuiet
-            | Self::CommittedBalances
-            | Self::ForbidLeader
-            | Self::DeposedTwinStaysGone => Revision(8),
+            Self::StoredWhenQuiet | Self::CommittedBalances | Self::DeposedTwinStaysGone => {
+                Revision(8)
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ use raftbank::scenario::Submission;
 use raftbank::sim::Run;
 use raftbank::sim::run::link;
 use raftbank_grade::Review;
+use raftbank_text::time;
 use std::error::Error;
 
 pub(crate) struct Graded {
@@ -17,17 +18,16 @@ pub(crate) struct Graded {
 /// Grades the solution in a link's `code`. `text` is the challenge that the link names or holds.
 pub(crate) fn grade(text: &str, code: &str) -> Result<Graded, Box<dyn Error>> {
     let submission = Submission::from_json(&link::read_text(code)?)?;
-    let Review { title, fingerprint, grade, .. } = raftbank_grade::review(text, &submission)?;
+    let review = raftbank_grade::review(text, &submission)?;
+    let verdict = review.summary();
+    let Review { title, fingerprint, grade, .. } = review;
     let mut report = vec![match fingerprint {
         None => format!("challenge of the course: {title}"),
         Some(fingerprint) => format!("challenge with fingerprint {fingerprint}: {title}"),
     }];
     for stamped in submission.actions() {
-        report.push(format!("  {}: {}", stamped.at, stamped.action));
+        report.push(format!("  {}: {}", time::seconds(stamped.at.0, 3), stamped.action));
     }
-    report.push(match &grade.result {
-        Ok(at) => format!("solved at {at}"),
-        Err(why) => format!("not solved: {why}"),
-    });
+    report.push(verdict);
     Ok(Graded { passes: grade.result.is_ok(), run: grade.playback.run, report })
 }
