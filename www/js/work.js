@@ -6,7 +6,7 @@
 // it is written, and a version replaces only one that it continues: see work_versions.js. A deletion is
 // a version too, so a missing key has been lost, or did not fit.
 window.raftbankWork = (() => {
-  const KEYS = /^raftbank-(work$|answers|homework|student|lessons|draft|change-|lab-)/;
+  const KEYS = /^raftbank-(work$|work\/|workbooks|answers|homework|student|lessons|draft|change-|lab-)/;
   /** The key of each text's time. The histories are in it too, so that one write changes both. */
   const TIMES = "raftbank-work-times";
   const { result, connect, inTime } = window.raftbankIndexedDb;
@@ -46,10 +46,9 @@ window.raftbankWork = (() => {
   }
 
   /** @param {string} key */
-  function readLocal(key) {
+  function readLocal(key, times = storedTimes()) {
     const text = localStorage.getItem(key);
     if (text === null) return undefined;
-    const times = storedTimes();
     return parse({ ...times.histories?.[key], key, text, time: Number(times[key]) || 0 });
   }
 
@@ -87,8 +86,8 @@ window.raftbankWork = (() => {
   }
 
   /** @param {string} key */
-  function current(key) {
-    const local = readLocal(key);
+  function current(key, times = storedTimes()) {
+    const local = readLocal(key, times);
     const own = known.get(key);
     // In a tie localStorage counts, because releases up to 0.5.0 change a text and record nothing.
     if (local && own && continues(local, own)) known.set(key, local);
@@ -96,7 +95,10 @@ window.raftbankWork = (() => {
     return known.get(key);
   }
 
-  const learnLocal = () => Object.keys(localStorage).filter((key) => KEYS.test(key)).forEach(current);
+  function learnLocal() {
+    const times = storedTimes();
+    for (const key of Object.keys(localStorage)) if (KEYS.test(key)) current(key, times);
+  }
 
   /**
    * Learns the versions in both places, and returns those that IndexedDB lacks.
@@ -112,7 +114,8 @@ window.raftbankWork = (() => {
   /** Brings localStorage up to date, and returns the versions that do not fit. */
   function updateLocal() {
     learnLocal();
-    return [...known.values()].filter((version) => !holds(readLocal(version.key), version) && !writeLocal(version));
+    const times = storedTimes();
+    return [...known.values()].filter((version) => !holds(readLocal(version.key, times), version) && !writeLocal(version));
   }
 
   /**

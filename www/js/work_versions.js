@@ -10,7 +10,7 @@ window.raftbankWorkVersions = (() => {
   const THIS_VISIT = crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
 
   /** The keys with an item on each line, newest first. Their readers merge the lines about one lesson. */
-  const LISTS = /^raftbank-(work|lessons|.*-earlier)$/;
+  const LISTS = /^raftbank-((work|lessons)(\/\w+)?|workbooks|.*-earlier)$/;
   const LISTS_OLDEST_FIRST = /^raftbank-(answers|homework)$/;
   /** The list of earlier texts for each editor's last text. See crates/ui/src/model/drafts.rs. */
   const EARLIER_KEYS = new Map([

@@ -17,11 +17,7 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     // A question is open until its right answer is revealed.
     let is_open = quiz.is_some_and(|(_, answers)| !answers.iter().any(is_right));
     let choices = quiz.into_iter().flat_map(|(_, answers)| answers);
-    let last_letter = choices
-        .filter(|answer| answer.state == AnswerState::Open)
-        .zip('A'..)
-        .last()
-        .map(|(_, letter)| letter);
+    let open_options = choices.filter(|answer| answer.state == AnswerState::Open).count();
     html! {
         <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
             <aside aria-label="Sidebar" aria-live="polite" data-mode="slide">
@@ -32,15 +28,15 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
                 if let Some((question, answers)) = quiz {
                     // A caption may already end with the question.
                     <p class={if headline.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
-                    <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|answer| option(answer, is_open)) }</ol>
+                    <ol class="options" aria-labelledby="question">{ for answers.iter().zip(1..).map(|answer| option(answer, is_open)) }</ol>
                 }
             </aside>
             { main_picture(page, send) }
             <footer>
                 <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">
-                    if let Some(last) = last_letter {
-                        <span><kbd>{ format!("A–{last}") }</kbd>{ "choose" }</span>
+                    if open_options > 0 {
+                        <span><kbd>{ format!("1–{open_options}") }</kbd>{ "choose" }</span>
                     }
                     <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
                     <span><kbd>{ "←" }</kbd>{ "back" }</span>
@@ -52,12 +48,12 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     }
 }
 
-/// Renders an answer, with the letter for a show of hands that also chooses it.
-fn option((answer, letter): (&AnswerOption, char), is_open: bool) -> Html {
+/// Renders an answer, with the number for a show of hands that also chooses it.
+fn option((answer, number): (&AnswerOption, usize), is_open: bool) -> Html {
     let is_right = answer.state == AnswerState::Right;
     html! {
         <li class={classes!(answer.is_chosen.then_some("chosen"), is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
-            <b>{ letter }</b>
+            <b>{ number }</b>
             if answer.is_chosen { <span class="sr">{ "chosen" }</span> }
             <span>{ &answer.words }</span>
             if is_right {

@@ -76,6 +76,9 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         Sidebar::Panel(OpenPanel::Help) => help::legend(&page.status, send),
         Sidebar::Panel(OpenPanel::About) => about::panel(send),
         Sidebar::Panel(OpenPanel::Glossary) => help::glossary(send),
+        Sidebar::WhoseWork(question) => {
+            html! { <hand_in::WhoseWorkView question={question.clone()} {send} /> }
+        }
         Sidebar::Branches(comparison) => branches::differences(comparison, send),
         Sidebar::Tamper(panel) => html! {
             <>

@@ -18,7 +18,7 @@ pub(crate) use settings::SettingsCommand;
 
 use super::selection::{Pane, Panel, Selection};
 use super::shortcuts::Shortcut;
-use crate::model::hand_in::{Delivery, HandInCommand};
+use crate::model::hand_in::{Delivery, HandInCommand, WorkbookCommand};
 use crate::model::share_options::ShareEdit;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
@@ -121,6 +121,7 @@ pub enum Command {
     /// Hands the link to the browser's share dialog.
     SendLink,
     HandIn(HandInCommand),
+    Workbook(WorkbookCommand),
     /// Passes on the link with a student's work.
     Deliver(Delivery),
     /// Cancels the loading of a run.

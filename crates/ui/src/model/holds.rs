@@ -16,6 +16,8 @@ pub(crate) enum Owner {
     Past,
     /// *Find a failure*, until it has found one or is closed.
     Search,
+    /// The question whose work this is, so that a challenge loses no time to it.
+    Workbook,
     /// A tool that covers the bank.
     Tool,
     /// The preference for reduced motion, once the last action has its result.

@@ -161,12 +161,11 @@ pub struct Press<'a> {
 }
 
 impl Press<'_> {
-    /// Returns the position of the option that has this key's letter, from 0 for A.
+    /// Returns the position of the option that has this key's number, from 0 for 1. Options have no
+    /// letters, because a remote sends `b` to blank the screen.
     pub(crate) fn option(self) -> Option<usize> {
-        let [letter] = self.key.as_bytes() else { return None };
         let is_plain = !(self.ctrl || self.alt || self.meta || self.held);
-        (is_plain && letter.is_ascii_alphabetic())
-            .then(|| usize::from(letter.to_ascii_lowercase() - b'a'))
+        self.key.parse::<usize>().ok().filter(|_| is_plain)?.checked_sub(1)
     }
 }
 

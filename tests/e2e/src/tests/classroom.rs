@@ -106,7 +106,8 @@ pub(crate) async fn a_solution_link_is_graded_again(page: &Page) {
 
     sidebar.button("Close").click().await;
     sidebar.button("Leave").click().await;
-    page.run("raftbankWork.set('raftbank-lessons', '')", vec![]).await;
+    page.open_from_learn("Delete your progress").await;
+    sidebar.button("Delete them").click().await;
     open(page, "").await;
     sidebar.appears().await;
     let (start, end) = link.split_at(link.len() / 2);
@@ -116,8 +117,8 @@ pub(crate) async fn a_solution_link_is_graded_again(page: &Page) {
     page.assert_accessible("html", "a solution is reviewed").await;
     sidebar.button("Watch it").click().await;
     sidebar.button("Watch it").appears().await;
-    let progress = page.run("return localStorage.getItem('raftbank-lessons')", vec![]).await;
-    assert_eq!(progress, json!(""));
+    page.button("Learn").click().await;
+    page.region("Learn").shows("New here?").await;
 }
 
 pub(crate) async fn altered_homework_is_not_shown_as_solved(page: &Page) {
@@ -162,7 +163,11 @@ pub(crate) async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
     sidebar.shows("The link asks for step “99”").await;
     sidebar.named("Step 1 of").appears().await;
 
-    open_lesson(page, "&step=2").await;
+    // Only somebody who has no question left can print the answers.
+    open_lesson(page, "").await;
+    sidebar.button("Skip, and get no mark").click().await;
+    sidebar.shows("Nothing tells it otherwise.").await;
+    sidebar.button("Next").click().await;
     sidebar.named("Step 2 of 2").appears().await;
     page.button("Share").click().await;
     sidebar.find("radio", "At this step").click().await;
@@ -231,6 +236,22 @@ pub(crate) async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) 
     let sidebar = page.sidebar();
     sidebar.shows("Untitled lesson").await;
     assert!(!sidebar.text().await.contains("without a majority"));
+}
+
+pub(crate) async fn share_in_the_editor_shares_the_text_on_screen(page: &Page) {
+    page.open_from_learn("Write a lesson").await;
+    let text = page.text_field("Text of the lesson");
+    text.fill(&LESSON.replace("predict", "predikt")).await;
+    page.button("Share").click().await;
+    page.region("Learn").shows("line 7").await;
+
+    text.fill(&LESSON.replace("Does it still", "Will it still")).await;
+    page.button("Share").click().await;
+    page.go_afresh(&shared_link(page, "#run=").await).await;
+    page.sidebar().shows("Will it still lead").await;
+    page.button("Learn").click().await;
+    page.button("Write a lesson").appears().await;
+    assert!(!page.button("Edit the open lesson").exists().await, "its question is open");
 }
 
 /// A notice shrinks the diagram. That resize must not dismiss the notice.

@@ -14,6 +14,9 @@ pub(crate) const PASTE: &str = "
 pub(crate) const RIGHT: &str = "S1, from term 1";
 pub(crate) const WRONG: &str = "S3, from term 2";
 
+/// The button with which a new visit goes on in a workbook that has no name.
+pub(crate) const CONTINUE: &str = "Continue the unnamed work";
+
 /// Three students hand in their work, and the teacher gets a CSV file. Only the page is used.
 pub(crate) async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     // Each student has a server, and so a storage of their own.

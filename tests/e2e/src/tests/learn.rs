@@ -238,6 +238,7 @@ pub(crate) async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     page.reload().await;
     sidebar.button("S1, from term 1").click().await;
     sidebar.shows("Right.").await;
+    sidebar.shows("Your first answer counts: “S3, from term 2”").await;
     sidebar.button("Next").click().await;
     sidebar.named("Step 4 of 4").appears().await;
     sidebar.button("Next").click().await;
@@ -254,10 +255,6 @@ pub(crate) async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     page.wait_until("there is a link", async || !link.value().await.is_empty()).await;
     assert!(link.value().await.contains("#homework="));
     sidebar.shows("It holds 1 lesson").await;
-    let answers = page
-        .run("return JSON.parse(localStorage.getItem('raftbank-work')).work.answers", vec![])
-        .await;
-    assert_eq!(answers, serde_json::json!([1]));
     page.button("Share").click().await;
     page.wait_until("the lesson is shared by name", async || {
         link.value().await.ends_with("#lesson=terms")

@@ -11,6 +11,55 @@ use zip::write::SimpleFileOptions;
 /// The right answer to the first of two questions in *Who may lead*.
 const IS_BEHIND: &str = "No, S3 is behind";
 
+/// Nobody presses *Delete*. Ben opens a link in Ada's tab, and Cleo finds Ben's tab as he left it.
+pub(crate) async fn three_students_take_turns_in_one_browser(page: &Page) {
+    let (sidebar, address) = (page.sidebar(), page.address());
+    let begin_as = async |name: &str| {
+        sidebar.shows("This browser has earlier work").await;
+        sidebar.text_field("Your name").fill(name).await;
+        sidebar.button("Begin my own").click().await;
+    };
+    answer_terms(page, address, WRONG).await;
+    let ada = hand_in_from_learn(page, "Ada").await;
+
+    page.go_afresh(&format!("{address}#lesson=terms&step=3")).await;
+    sidebar.button("Continue as Ada").appears().await;
+    page.assert_accessible("html", "the page asks whose work it is").await;
+    begin_as("Ben").await;
+    sidebar.button(RIGHT).click().await;
+    sidebar.shows("Right.").await;
+    page.reload().await;
+    sidebar.button("Not Ben?").appears().await;
+    let ben = hand_in_from_learn(page, "").await;
+    sidebar.button("Copy").click().await;
+
+    // Her name changes nothing in his workbook.
+    sidebar.text_field("Your name").fill("Cleo").await;
+    sidebar.shows("These are the answers of “Ben”.").await;
+    assert_eq!(page.text_field("Link").value().await, "");
+    page.go(&format!("{address}#lesson=who_may_lead")).await;
+    begin_as("Cleo").await;
+    sidebar.button(IS_BEHIND).click().await;
+    let cleo = hand_in_from_learn(page, "").await;
+
+    page.go_afresh(address).await;
+    page.open_from_learn("Hand in your answers").await;
+    sidebar.button("Continue as Ada").click().await;
+    let link = page.text_field("Link");
+    page.wait_until("Ada's link is as it was", async || link.value().await == ada).await;
+
+    page.go(&format!("{address}#grade")).await;
+    page.text_field("Links to grade").click().await;
+    page.run(PASTE, vec![[ada, ben, cleo].join("\n").into(), "".into()]).await;
+    sidebar.shows("3 submissions are graded.").await;
+    let expected = [
+        r#""Ada","terms","answered",0,1,"wrong""#,
+        r#""Ben","terms","answered",1,1,"right""#,
+        r#""Cleo","who_may_lead","answered",1,2,"right unanswered""#,
+    ];
+    expect_rows(page, &expected).await;
+}
+
 pub(crate) async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     // Each device has a server, and so a storage of its own.
     let site = copy_built_page();
@@ -34,8 +83,7 @@ pub(crate) async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     answer_terms(page, bobs_laptop, RIGHT).await;
     page.go(&from_phone.replace(bobs_phone, bobs_laptop)).await;
     sidebar.button("Restore my work").click().await;
-    sidebar.shows("already has work on 2 lessons, without a name").await;
-    sidebar.button("Yes, merge them").click().await;
+    sidebar.button("Merge with the unnamed work").click().await;
     sidebar.shows("Your link is merged").await;
     let bob = hand_in_from_learn(page, "").await;
 
@@ -55,13 +103,18 @@ pub(crate) async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     questions.shows("Missed by 1 of 2: Terms, step 3").await;
     questions.shows("Missed by 0 of 2: Who may lead, step 1").await;
 
-    let csv = page.download(&sidebar.button("Download CSV")).await.text;
     let expected = [
         r#""Ada","terms","answered",1,1,"right""#,
         r#""Bob","2 lessons","graded",1,3,"wrong right unanswered""#,
         r#""Carol","who_may_lead","answered",1,2,"right unanswered""#,
         "Dan_1_assignsubmission_onlinetext",
     ];
+    expect_rows(page, &expected).await;
+}
+
+/// Downloads the grades, and checks that each row has its expected part.
+async fn expect_rows(page: &Page, expected: &[&str]) {
+    let csv = page.download(&page.sidebar().button("Download CSV")).await.text;
     assert_eq!(csv.lines().skip(1).count(), expected.len(), "{csv}");
     assert!(csv.lines().skip(1).zip(expected).all(|(row, part)| row.contains(part)), "{csv}");
 }
@@ -79,9 +132,15 @@ pub(crate) async fn a_question_and_its_explanation_are_in_view(page: &Page) {
     page.go(&format!("{}#lesson=nonce_and_difficulty&step=4", page.address())).await;
     page.wait_until("the line below the options is in view", async || is_in_view(".marking").await)
         .await;
+    page.set_viewport(390, 664).await;
+    page.go_afresh(&format!("{}#lesson=one_bank_five_servers&step=5", page.address())).await;
+    page.wait_until("Skip is in view on a phone", async || is_in_view(".marking .why").await).await;
+
+    let site = copy_built_page();
     for (width, height) in [(1280, 570), (390, 664)] {
+        let server = serve(site.path());
         page.set_viewport(width, height).await;
-        begin_who_may_lead(page, page.address()).await;
+        begin_who_may_lead(page, server.address()).await;
         page.wait_until("the explanation is in view", async || is_in_view(".because").await).await;
     }
 }

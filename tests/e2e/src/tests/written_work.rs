@@ -2,7 +2,7 @@
 //! and that deleted ones do not.
 
 use super::change::wait_for_focus;
-use super::homework::{RIGHT, WRONG, answer_terms};
+use super::homework::{CONTINUE, WRONG, answer_terms};
 use super::storage::FILL_STORAGE;
 use e2e::Page;
 
@@ -52,7 +52,9 @@ pub(crate) async fn a_visit_without_the_copy_replaces_nothing(page: &Page) {
 
     page.go_afresh(page.address()).await;
     open_hand_in(page).await;
-    page.sidebar().shows("It holds 2 lessons").await;
+    // That visit could not know whose the other work is.
+    page.sidebar().shows("in “Terms”").await;
+    page.sidebar().shows("in “Who may lead”").await;
     open_editor(page).await;
     let text = page.text_field("Text of the lesson");
     assert_eq!(text.value().await, "# other words");
@@ -95,8 +97,8 @@ pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(pag
     answer_terms(page, page.address(), WRONG).await;
     page.run("localStorage.setItem('raftbank/format', '99')", vec![]).await;
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
-    page.sidebar().button(RIGHT).click().await;
-    page.sidebar().button("Not yours? Start afresh").click().await;
+    page.open_from_learn("Delete your progress").await;
+    page.sidebar().button(CONTINUE).click().await;
     wait_for_focus(page, "hand-in-headline").await;
     page.sidebar().button("Delete them").click().await;
     page.alert().shows("Nothing was deleted").await;
@@ -113,6 +115,7 @@ pub(crate) async fn work_is_saved_and_deleted_while_local_storage_is_full(page: 
 
     page.go_afresh(page.address()).await;
     open_hand_in(page).await;
+    page.sidebar().button(CONTINUE).click().await;
     page.button("Delete these answers").click().await;
     page.button("Delete them").click().await;
     page.sidebar().shows("There is nothing to hand in").await;
@@ -175,6 +178,7 @@ async fn write_work(page: &Page) {
 
 async fn assert_work_is_kept(page: &Page) {
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
+    page.sidebar().button(CONTINUE).click().await;
     page.sidebar().shows(&format!("Your first answer counts: “{WRONG}”")).await;
     open_editor(page).await;
     assert!(page.text_field("Text of the lesson").value().await.contains(OWN_WORDS));

@@ -135,7 +135,7 @@ impl Row {
 }
 
 /// Says how long ago something was, in the largest whole unit.
-fn time_ago(ms: u64) -> String {
+pub(crate) fn time_ago(ms: u64) -> String {
     let minutes = usize::try_from(ms / 60_000).unwrap_or(usize::MAX);
     match minutes {
         0 => "just now".to_owned(),

@@ -1,39 +1,33 @@
-//! Renders the panel in which a student hands in their work.
+//! Renders the panel in which a student hands in their work, and the question whose work it is.
 
-use super::START_AFRESH;
+use super::whose::{Choice, WhoseWork};
+use crate::features::sidebar::component::title;
 use crate::model::command::Command;
-use crate::model::hand_in::{Delivery, HandInCommand, HandInForm, OfferedLink};
+use crate::model::hand_in::{Delivery, HandInCommand, HandInForm, WorkbookCommand};
 use crate::platform::browser;
 use crate::widgets::close_button;
-use crate::widgets::press::{press, value_of};
+use crate::widgets::press::{on, press, value_of};
 use raftbank_engine::scenario::HandIn;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const HEADLINE_ID: &str = "hand-in-headline";
 
 pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> Html {
-    let close = if form.is_from_learn { Command::Learn } else { Command::Show(None) };
     let row =
         |(title, status): &(String, String)| html! { <li>{ title }<span>{ status }</span></li> };
-    let (headline, body, list) = match &form.offered {
-        Some(offered) => {
-            ("Is the work in this browser yours?", offer(offered, form, send), "In this browser")
-        }
-        None if form.is_confirming && form.can_delete => {
-            ("Start afresh in this browser?", deletion(form, send), "In this browser")
-        }
-        None => (
-            "Hand in all your work with one link.",
-            handing_in(form, is_narrow, send),
-            "In the link",
-        ),
+    let (headline, body, list) = if form.is_confirming {
+        ("Delete your work from this browser?", deletion(form, send), "In this browser")
+    } else {
+        ("Hand in all your work with one link.", handing_in(form, is_narrow, send), "In the link")
     };
     html! {
         <div class="hand-in">
-            <p class="overline"><b>{ "Homework" }</b>{ close_button(press(send, close)) }</p>
-            <Headline text={headline} is_confirming={form.is_confirming} />
+            <p class="overline"><b>{ "Homework" }</b>{ close_button(press(send, form.close())) }</p>
+            <Headline text={headline} takes_focus={form.is_confirming} />
             { body }
-            if form.offered.is_some() || form.is_confirming {
+            if form.is_confirming {
                 <p class="same" aria-hidden="true"><b>{ list }</b></p>
             }
             <ul aria-label={list}>{ for form.rows.iter().map(row) }</ul>
@@ -42,45 +36,57 @@ pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>
 }
 
 #[derive(Properties, PartialEq)]
+pub(crate) struct QuestionProps {
+    pub question: Rc<WhoseWork>,
+    pub send: Callback<Command>,
+}
+
+/// The question whose work this is. It takes the place of a lesson or of the panel.
+#[component]
+pub(crate) fn WhoseWorkView(QuestionProps { question, send }: &QuestionProps) -> Html {
+    let field = use_node_ref();
+    // A long list may have been scrolled, and what follows it begins at the top.
+    use_effect_with((), |()| || browser::scroll_to_start("aside.sidebar"));
+    let onsubmit = on((send.clone(), field.clone()), |(send, field), event: SubmitEvent| {
+        event.prevent_default();
+        let name = field.cast::<HtmlInputElement>().map(|field| field.value());
+        send.emit(Command::Workbook(WorkbookCommand::Begin(name.unwrap_or_default())));
+    });
+    let choice = |Choice { id, label, details }: &Choice| {
+        let onclick = press(send, Command::Workbook(WorkbookCommand::Continue(id.clone())));
+        html! { <li key={id.as_str()}><button type="button" {onclick}><b>{ label }</b>{ " " }<span>{ details }</span></button></li> }
+    };
+    html! {
+        <>
+            { title(&question.title, send) }
+            <Headline text={question.headline} takes_focus=true />
+            <ul class="workbooks" aria-label="Work in this browser">{ for question.choices.iter().map(choice) }</ul>
+            <form class="footer new-workbook" {onsubmit}>
+                <p>{ &question.explanation }</p>
+                if question.asks_for_name {
+                    <input ref={field} class="field wide" aria-label="Your name" placeholder="Your name" autocomplete="off" maxlength={HandIn::NAME_MAX.to_string()} />
+                }
+                <button class="button">{ question.begin }</button>
+            </form>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
 struct HeadlineProps {
     text: &'static str,
-    is_confirming: bool,
+    /// Whether it is a question, which has replaced the button that led to it.
+    takes_focus: bool,
 }
 
 #[component]
-fn Headline(HeadlineProps { text, is_confirming }: &HeadlineProps) -> Html {
-    // A lesson's button can open the question, which then replaces the lesson and that button.
-    use_effect_with(*is_confirming, |&is_confirming| {
-        if is_confirming {
+fn Headline(HeadlineProps { text, takes_focus }: &HeadlineProps) -> Html {
+    use_effect_with(*takes_focus, |&takes_focus| {
+        if takes_focus {
             browser::focus_without_scrolling(HEADLINE_ID);
         }
     });
     html! { <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ *text }</h1> }
-}
-
-/// Renders the choice between merging a link, and putting it in the place of the work here.
-fn offer(offered: &OfferedLink, form: &HandInForm, send: &Callback<Command>) -> Html {
-    let button = |label, class, command| choice(label, class, command, send);
-    html! {
-        <>
-            <div role="alert">{ for offered.forecast.iter().map(|text| html! { <p class="same">{ text }</p> }) }</div>
-            if form.is_confirming {
-                <div class="bank-question same" role="group" aria-label="Use only the link">
-                    <p role="alert">{ "This deletes the work in this browser, which its owner may not have handed in. To leave it alone, open your link in a private window instead." }</p>
-                    { button("Cancel", "button", HandInCommand::Confirm(false)) }
-                    { button("Delete it, and use the link", "button danger", HandInCommand::Delete) }
-                </div>
-            } else {
-                <div class="bank-question same" role="group" aria-label="Add the link">
-                    { button("Yes, merge them", "button", HandInCommand::Accept(true)) }
-                    if form.can_delete {
-                        { button("No, use only the link", "button", HandInCommand::Confirm(true)) }
-                    }
-                    { button("Cancel", "button", HandInCommand::Accept(false)) }
-                </div>
-            }
-        </>
-    }
 }
 
 fn handing_in(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> Html {
@@ -94,9 +100,14 @@ fn handing_in(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -> H
             if !form.rows.is_empty() {
                 { name_and_link(form, is_narrow, send) }
             }
-            if form.can_delete {
-                { deletion(form, send) }
-            }
+            <p class="same workbook-links">
+                if let Some(label) = form.other_student.as_ref().filter(|_| !form.has_other_name()) {
+                    <button class="why" onclick={press(send, Command::Workbook(WorkbookCommand::Ask))}>{ label }</button>
+                }
+                if form.can_delete {
+                    { choice(if form.rows.is_empty() { "Delete the progress" } else { "Delete these answers" }, "why", HandInCommand::Confirm(true), send) }
+                }
+            </p>
         </>
     }
 }
@@ -108,23 +119,24 @@ fn name_and_link(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -
     let button = |label: &'static str, class: &'static str, delivery| {
         html! { <button {class} disabled={form.link.is_none()} onclick={press(send, Command::Deliver(delivery))}>{ label }</button> }
     };
+    let onchange = send.reform(|_: Event| Command::HandIn(HandInCommand::NameTyped));
+    let oncopy = send.reform(|_: Event| Command::HandIn(HandInCommand::Copied));
     let placeholder = if form.has_name() { "" } else { "Type your name first" };
     html! {
         <>
             <label class="set">
                 <h3>{ "Your name" }</h3>
-                <input class="field wide" autocomplete="name" maxlength={HandIn::NAME_MAX.to_string()} value={form.name.clone()} {oninput} />
+                <input class="field wide" autocomplete="off" maxlength={HandIn::NAME_MAX.to_string()} value={form.name.clone()} {oninput} {onchange} />
             </label>
-            <div role="status">
-                if let Some(notice) = form.replaced_name_notice() {
-                    <p class="notice">
-                        { notice }{ " " }
-                        if form.can_delete { { choice(START_AFRESH, "why", HandInCommand::Confirm(true), send) } }
-                    </p>
-                }
-            </div>
+            if form.has_other_name() {
+                <div class="bank-question same" role="group" aria-label="Another name">
+                    <p role="alert">{ format!("These are the answers of “{}”.", form.owner) }</p>
+                    <button class="button" onclick={press(send, Command::Workbook(WorkbookCommand::Ask))}>{ "I am another student" }</button>
+                    if form.has_name() { { choice("Correct my name", "button", HandInCommand::CorrectName, send) } }
+                </div>
+            }
             <div class="delivery">
-                <input class="field wide" readonly=true aria-label="Link" {placeholder} value={form.link.clone().unwrap_or_default()} />
+                <input class="field wide" readonly=true aria-label="Link" {placeholder} {oncopy} value={form.link.clone().unwrap_or_default()} />
                 if is_narrow {
                     { button("Send", "button", Delivery::Send) }
                 }
@@ -142,19 +154,13 @@ fn name_and_link(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -
     }
 }
 
-/// Renders the button that clears the browser for the next student, or its question.
 fn deletion(form: &HandInForm, send: &Callback<Command>) -> Html {
-    let button = |label, class, command| choice(label, class, command, send);
     html! {
-        if form.is_confirming {
-            <div class="bank-question same" role="group" aria-label="Delete these answers">
-                <p role="alert">{ form.deletion_question() }</p>
-                { button("Cancel", "button", HandInCommand::Confirm(false)) }
-                { button("Delete them", "button danger", HandInCommand::Delete) }
-            </div>
-        } else {
-            <p class="same">{ "Not your work? " }{ button(if form.rows.is_empty() { "Delete the progress" } else { "Delete these answers" }, "why", HandInCommand::Confirm(true)) }</p>
-        }
+        <div class="bank-question same" role="group" aria-label="Delete these answers">
+            <p role="alert">{ form.deletion_question() }</p>
+            { choice("Cancel", "button", HandInCommand::Confirm(false), send) }
+            { choice("Delete them", "button danger", HandInCommand::Delete, send) }
+        </div>
     }
 }
 

@@ -1,14 +1,18 @@
 //! Homework, on the student's side: one link that holds every first answer and solved challenge.
 //!
-//! An answer joins its lesson's record in the [`workbook`] as soon as it is given. The link holds
-//! those records, and no grade: whoever grades it plays the lessons, and replays the solutions.
+//! Each student has a [`workbook`] of their own in the [`store`], and an answer joins its lesson's
+//! record there as soon as it is given. The link holds those records, and no grade: whoever grades
+//! it plays the lessons, and replays the solutions.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 pub(crate) mod marking;
 pub(crate) mod restoring;
+pub(crate) mod store;
+pub(crate) mod whose;
 pub(crate) mod workbook;
 
+use crate::model::command::Command;
 use crate::model::hand_in::HandInForm;
 use crate::text::typeset::typeset;
 use raftbank_engine::scenario::library::{Entry, LOSE_MONEY};
@@ -22,33 +26,35 @@ use workbook::Record;
 pub(crate) const LAST_ROUND_ONLY: &str = "Only its last round can be graded: choose the last rule \
     under “Switch off a rule”, and lose a payment within 10\u{a0}s on the bank’s clock.";
 
-/// The button that leads to the question whether to delete this browser's work.
-pub(crate) const START_AFRESH: &str = "Not yours? Start afresh";
-
-/// Says under which name the work in this browser was last handed in.
-pub(crate) fn whose_work(owner: &str) -> String {
-    match owner.trim() {
-        "" => "This browser has earlier work, without a name.".to_owned(),
-        owner => format!("This browser has the work of “{owner}”."),
-    }
+/// Labels the button for a student who finds somebody else's workbook open.
+pub(crate) fn other_student(owner: &str) -> String {
+    if owner.is_empty() { "Another student?".to_owned() } else { format!("Not {owner}?") }
 }
 
 impl HandInForm {
-    /// Says whose work this is, if another name has been typed in the place of theirs.
-    pub(crate) fn replaced_name_notice(&self) -> Option<String> {
-        let [owner, typed] = [&self.owner, &self.name].map(|name| HandIn::comparable_name(name));
-        let is_replaced = !owner.is_empty() && owner != typed && !self.rows.is_empty();
-        is_replaced.then(|| format!("{} The link holds those answers.", whose_work(&self.owner)))
+    pub(crate) fn close(&self) -> Command {
+        if self.is_from_learn { Command::Learn } else { Command::Show(None) }
+    }
+
+    pub(crate) fn show_owner(&mut self, owner: String) {
+        self.is_naming = owner.is_empty();
+        self.name.clone_from(&owner);
+        self.owner = owner;
+    }
+
+    /// Whether the typed name is not the one on the workbook. There is no link meanwhile.
+    pub(crate) fn has_other_name(&self) -> bool {
+        HandIn::comparable_name(&self.name) != HandIn::comparable_name(&self.owner)
     }
 
     pub(crate) fn deletion_question(&self) -> String {
-        let of_owner = match self.owner.trim() {
+        let of_owner = match self.owner.as_str() {
             "" => String::new(),
             owner => format!(" of “{owner}”"),
         };
         format!(
             "Delete the name, the answers, the solutions and the progress{of_owner} from this \
-             browser? Links that were handed in still work."
+             browser? Other students’ work stays, and links that were handed in still work."
         )
     }
 
@@ -67,7 +73,7 @@ impl HandInForm {
         } else {
             format!("It holds {holds}. Your first answer to each question counts.")
         };
-        let is_complete = self.has_name() && !lessons.is_empty();
+        let is_complete = self.has_name() && !self.has_other_name() && !lessons.is_empty();
         is_complete.then(|| Homework::new(&self.name, lessons).to_json())
     }
 

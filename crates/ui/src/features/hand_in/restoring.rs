@@ -1,6 +1,5 @@
-//! The work in a student's link, and what merging it with the work in a browser does.
+//! The work in a student's link, and what merging it with a workbook does.
 
-use super::contents;
 use super::workbook::{Record, Workbook};
 use raftbank_engine::scenario::{HandIn, HandInError, HomeworkParts};
 use raftbank_text::count;
@@ -25,38 +24,22 @@ impl LinkedWork {
         here.records().iter().chain(self.workbook.records()).cloned().collect()
     }
 
-    /// Whether the work here may be somebody else's. The link's own name does not rule that out,
-    /// since a name stays in a shared browser while others answer.
-    pub(crate) fn needs_consent(&self, here: &Workbook, name_here: &str) -> bool {
-        let has_other_name = !name_here.trim().is_empty()
-            && HandIn::comparable_name(name_here) != HandIn::comparable_name(&self.name);
-        !here.records().is_empty() && (has_other_name || *here != self.workbook)
+    pub(crate) fn records(&self) -> &[Record] {
+        self.workbook.records()
     }
 
-    /// Says what is in the browser and in the link, and what a merge would replace.
-    pub(crate) fn forecast(&self, here: &Workbook, name_here: &str) -> Vec<String> {
-        let owner = match name_here.trim() {
-            "" => "without a name".to_owned(),
-            name => format!("under the name “{name}”"),
-        };
-        let both = format!(
-            "This browser already has work on {}, {owner}. The link has {}, under the name “{}”.",
-            contents(here.records()),
-            contents(self.workbook.records()),
-            self.name
-        );
-        let effect = match self.replaced(here) {
-            Some(replaced) => format!(
-                "The earlier answer to a question counts, so merging replaces {replaced}. It can’t be undone."
-            ),
-            None => "Merging replaces no answer, but can’t be undone.".to_owned(),
-        };
-        vec![both, effect]
+    /// Whether a workbook with this name, or with none, may be the same student's.
+    pub(crate) fn may_belong_to(&self, owner: &str) -> bool {
+        owner.is_empty() || HandIn::comparable_name(owner) == HandIn::comparable_name(&self.name)
     }
 
     /// Says what the merge has done, given the work that was here before it.
     pub(crate) fn outcome(&self, here: &Workbook) -> String {
-        let done = if here.records().is_empty() { "restored" } else { "merged with the work here" };
+        let done = if here.records().is_empty() || *here == self.workbook {
+            "restored"
+        } else {
+            "merged with the work here"
+        };
         let except = match self.unread {
             0 => String::new(),
             unread => format!(", except for {} that can’t be read", count(unread, "lesson")),

@@ -42,14 +42,13 @@ impl Workbook {
         text.lines().filter_map(Record::from_line).chain(stored::homework::records(store)).collect()
     }
 
-    /// Stores the records, and returns whether that worked.
-    pub(crate) fn save(&self, store: &dyn WorkStore) -> bool {
+    pub(crate) fn save(&self, store: &dyn WorkStore) {
         // A line that cannot be read may be from a newer release, and stays.
         let stored = store.get(KEY).unwrap_or_default();
         let foreign =
             stored.lines().filter(|line| Record::from_line(line).is_none()).map(str::to_owned);
         let own = self.0.iter().map(|record| serde_json::to_string(record).expect("it has no map"));
-        store.set(KEY, &own.chain(foreign).collect::<Vec<_>>().join("\n"))
+        store.set(KEY, &own.chain(foreign).collect::<Vec<_>>().join("\n"));
     }
 
     pub(crate) fn records(&self) -> &[Record] {

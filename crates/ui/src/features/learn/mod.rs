@@ -33,7 +33,13 @@ pub struct Learn {
     pub problem: Option<Rc<Problem>>,
     /// The current run or lesson as scenario text, once the user has requested it.
     pub run_text: Option<Rc<str>>,
-    pub(crate) has_open_lesson: bool,
+    /// Whether the student has done something that can be handed in.
+    pub(crate) has_homework: bool,
+    /// Whether the student's workbook has anything in it.
+    pub(crate) can_delete: bool,
+    /// The label of the button for a student whose progress this is not.
+    pub(crate) other_student: Option<String>,
+    pub(crate) can_edit_lesson: bool,
 }
 
 /// A chapter with its lessons.
@@ -77,7 +83,7 @@ pub struct Resume {
 }
 
 /// Suggests a lesson: the unfinished one, else the next one not done. A user who is on the core
-/// path stays on it, and new users get the tour.
+/// path stays on it, a challenge leads back to it, and new users get the tour.
 pub fn resume(progress: &Progress) -> Option<Resume> {
     let Some(latest) = progress.latest() else {
         let subtitle = "An election, a mined block, a crash, a partition".to_owned();
@@ -95,8 +101,10 @@ pub fn resume(progress: &Progress) -> Option<Resume> {
     // which wraps around.
     let position = LIBRARY.iter().position(|entry| entry.name == latest.lesson.name)?;
     let is_new = |entry: &&Entry| entry.is_listed() && !progress.is_done(entry);
-    let mut ahead = core_path().skip_while(|entry| entry.name != latest.lesson.name);
-    if let Some(entry) = ahead.find(is_new) {
+    let ahead = core_path().skip_while(|entry| entry.name != latest.lesson.name);
+    let returns_to_path = latest.lesson.chapter == Chapter::Challenges
+        || core_path().any(|entry| entry.name == latest.lesson.name);
+    if let Some(entry) = ahead.chain(core_path().filter(|_| returns_to_path)).find(is_new) {
         return Some(Resume { why: "Next", entry, says: CORE_PATH.to_owned() });
     }
     let entry = LIBRARY[position..].iter().chain(&LIBRARY[..position]).find(is_new)?;

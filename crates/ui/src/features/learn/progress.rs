@@ -8,9 +8,6 @@ use raftbank_engine::scenario::library::{self, Entry, TOUR};
 pub struct Progress {
     /// The lessons of the course, most recent first.
     lessons: Vec<LessonProgress>,
-    /// Whether any lesson is recorded for handing in, even one outside the course. Those records
-    /// are stored apart.
-    pub(crate) has_records: bool,
 }
 
 /// The user's progress in one lesson.
@@ -56,10 +53,9 @@ impl Progress {
         self.of(lesson).is_some_and(|record| record.is_done)
     }
 
-    /// Whether the user has done something that can be handed in.
-    pub(crate) fn has_homework(&self) -> bool {
-        let is_homework = |record: &LessonProgress| record.is_done && record.lesson.name != TOUR;
-        self.has_records || self.lessons.iter().any(is_homework)
+    /// Whether the user has finished any lesson but the tour.
+    pub(crate) fn has_finished_homework(&self) -> bool {
+        self.lessons.iter().any(|record| record.is_done && record.lesson.name != TOUR)
     }
 
     pub fn latest(&self) -> Option<LessonProgress> {
@@ -91,6 +87,6 @@ impl Progress {
                 None => lessons.push(record),
             }
         }
-        Self { lessons, has_records: false }
+        Self { lessons }
     }
 }

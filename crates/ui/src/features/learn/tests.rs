@@ -69,6 +69,15 @@ fn the_suggestions_follow_the_core_path() {
 }
 
 #[test]
+fn a_challenge_leads_back_to_the_first_open_lesson_of_the_core_path() {
+    let mut progress = Progress::default();
+    let mut path = core_path();
+    progress.note(path.next().unwrap(), 0, 3, true);
+    progress.note(entry("two_leaders"), 0, 0, true);
+    assert_eq!(resume(&progress).map(|resume| resume.entry), path.next());
+}
+
+#[test]
 fn progress_round_trips_and_skips_bad_lines() {
     let mut progress = Progress::default();
     progress.note(entry("terms"), 0, 5, true);

@@ -108,15 +108,13 @@ fn moves(list: Option<&MoveList>) -> Html {
 }
 
 fn marking_line(marking: &Marking, send: &Callback<Command>) -> Html {
-    let button = |button: &Option<FooterButton>| {
-        button.iter().map(|button| footer_button(button, send)).collect::<Html>()
-    };
     html! {
         <p class="marking">
             <span aria-live="polite" class={classes!(marking.is_reminder.then_some("is-warning"))}>{ &marking.standing }</span>
-            { " " }{ button(&marking.choice) }
+            <>{ for marking.choices.iter().map(|choice| html! { <>{ " " }{ footer_button(choice, send) }</> }) }</>
             if let Some(warning) = marking.warning {
-                { " " }<span class="is-warning">{ warning }</span>{ " " }{ button(&marking.remedy) }
+                { " " }<span class="is-warning">{ warning }</span>{ " " }
+                if let Some(remedy) = &marking.remedy { { footer_button(remedy, send) } }
             }
         </p>
     }

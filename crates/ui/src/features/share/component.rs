@@ -1,6 +1,6 @@
 //! Renders the Share panel in the sidebar, and the preview that covers the cluster diagram.
 
-use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, ShareOptions, Theme, bytes};
+use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, Theme, bytes};
 use crate::features::narrator::Narration;
 use crate::features::narrator::component::NarrationView;
 use crate::features::sidebar::{Notice, Title, Tone};
@@ -75,7 +75,7 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
             <div class="set">{ radio_row("As", &forms, options.form, ShareEdit::Form, send) }</div>
             { match options.form {
                 Form::Link if share.lesson.is_some() => html! { <>{ lesson(share, send) }{ link(share, send) }</> },
-                Form::Paper => print_form(options, send),
+                Form::Paper => print_form(share, send),
                 Form::Link | Form::File => run(share, send),
                 Form::Embed => html! { <>{ lesson(share, send) }{ frame(share, send) }</> },
                 Form::Picture => picture(share, send),
@@ -168,14 +168,18 @@ fn lesson(share: &Share, send: &Callback<Command>) -> Html {
     }
 }
 
-fn print_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
+fn print_form(share: &Share, send: &Callback<Command>) -> Html {
     let print = send.reform(|_: MouseEvent| {
         browser::print_soon();
         Command::Print(true)
     });
     html! {
         <>
-            { choice("Answers", &ANSWERS, options.has_answers, ShareEdit::HasAnswers, send) }
+            if share.lesson.as_ref().is_some_and(|lesson| lesson.withholds_key) {
+                <p class="same">{ "To print the answers too, first answer or skip each question." }</p>
+            } else {
+                { choice("Answers", &ANSWERS, share.options.has_answers, ShareEdit::HasAnswers, send) }
+            }
             <div class="actions"><button class="button go" onclick={print}>{ "Print" }</button></div>
         </>
     }

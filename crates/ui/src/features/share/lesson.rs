@@ -16,10 +16,12 @@ pub struct LessonShare {
     pub(crate) solution: Option<Submission>,
     /// The digest of a custom lesson's text, by which a teacher recognizes it in a student's link.
     pub(crate) fingerprint: Option<String>,
+    /// Whether the answers cannot be printed, because the student has a question left.
+    pub(crate) withholds_key: bool,
 }
 
 impl LessonShare {
-    pub(crate) fn of(player: &LessonPlayer) -> Self {
+    pub(crate) fn of(player: &LessonPlayer, withholds_key: bool) -> Self {
         let is_challenge = player.prepared().challenge().is_some();
         Self {
             name: player.source().course().map(|entry| entry.name),
@@ -27,6 +29,7 @@ impl LessonShare {
             is_challenge,
             solution: player.submission(),
             fingerprint: player.source().fingerprint().map(str::to_owned),
+            withholds_key,
         }
     }
 

@@ -189,6 +189,7 @@ fn embed_code_keeps_the_lessons_step() {
 #[test]
 fn a_lessons_link_is_announced_as_a_lesson() {
     let lesson = LessonShare {
+        withholds_key: false,
         name: None,
         step: None,
         is_challenge: false,

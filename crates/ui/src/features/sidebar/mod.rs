@@ -107,8 +107,8 @@ pub struct Marking {
     pub(crate) standing: String,
     /// Whether that sentence is the reason why a press was refused.
     pub(crate) is_reminder: bool,
-    /// The way to skip an open question, or to be rid of somebody else's answer.
-    pub(crate) choice: Option<FooterButton>,
+    /// The ways to skip an open question, and to change to another student's workbook.
+    pub(crate) choices: Vec<FooterButton>,
     /// The reason why answers may get lost.
     pub(crate) warning: Option<&'static str>,
     pub(crate) remedy: Option<FooterButton>,

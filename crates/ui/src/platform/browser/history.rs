@@ -77,7 +77,7 @@ fn state() -> JsValue {
 }
 
 /// Whether this page was opened by a reload.
-fn was_reloaded() -> bool {
+pub(crate) fn was_reloaded() -> bool {
     let Some(performance) = window().performance() else { return false };
     let navigation = performance.get_entries_by_type("navigation").get(0);
     js_sys::Reflect::get(&navigation, &"type".into()).is_ok_and(|kind| kind == "reload")

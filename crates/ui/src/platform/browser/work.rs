@@ -54,7 +54,7 @@ impl WorkStore for BrowserStore {
 
     fn set(&self, key: &str, text: &str) -> bool {
         // Firefox asks the user for this, which merely opening a lesson is not worth.
-        if key != PROGRESS_KEY {
+        if !key.starts_with(PROGRESS_KEY) {
             request_persistence();
         }
         STORE.with(|store| match store {

@@ -24,6 +24,9 @@ pub(crate) enum ActionError {
 impl Controller {
     /// Applies an action, or shows the reason why it was refused.
     pub(crate) fn act(&mut self, mut action: Action) {
+        if self.waits_for_student() {
+            return self.remind_of_student();
+        }
         self.route_in_tour(&mut action);
         self.route_in_compare(&mut action);
         let result = self.try_act(action);

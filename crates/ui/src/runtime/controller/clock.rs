@@ -108,12 +108,15 @@ impl Controller {
             (Owner::Tamper, state.tampering.as_ref().is_some_and(|edit| edit.holds_clock(world))),
             (Owner::Past, is_in_past),
             (Owner::Search, self.is_searching()),
+            (Owner::Workbook, self.waits_for_student()),
             (Owner::Tool, self.navigation.tool.is_some()),
             (Owner::ReducedMotion, has_result && self.platform.prefers_reduced_motion()),
         ];
         for (owner, has_reason) in reasons {
             self.clock.holds.set(owner, has_reason);
         }
+        // A round of a challenge starts the clock itself, which must not overrule this hold.
+        self.clock.holds.renew(Owner::Workbook);
 
         // The first frame after a stop counts for no time.
         if !self.is_advancing() {

@@ -53,6 +53,7 @@ impl Controller {
         // whether that was the race, the tool that simulates a double-spend attack.
         let was_racing = matches!(self.navigation.tool, Some(Tool::Race(_)));
         if let Some(room) = Room::for_command(&command) {
+            self.note_press();
             self.make_room(room, &command);
             if self.waits_for_backup(&command) {
                 return Sequel::Refresh;
@@ -109,6 +110,11 @@ impl Controller {
             Command::Resized => self.measure_window(),
 
             // These move through time, or change how fast it passes.
+            Command::Play(true) | Command::Step | Command::Beat | Command::Story(_)
+                if self.waits_for_student() =>
+            {
+                self.remind_of_student()
+            }
             Command::Play(true) | Command::Step
                 if self.is_in_script() && self.awaits_first_answer() =>
             {
@@ -147,6 +153,10 @@ impl Controller {
             // These belong to a panel, a tool, a lesson, Compare or *Find a failure*.
             Command::Show(Some(Panel::HandIn)) => self.open_hand_in(),
             Command::HandIn(command) => self.hand_in_command(command),
+            Command::Workbook(command) => self.workbook_command(command),
+            Command::Show(Some(Panel::Share)) if let Some(text) = self.platform.editor_text() => {
+                self.share_text(&text);
+            }
             Command::Show(panel) => {
                 self.show_panel(panel);
                 if panel == Some(Panel::Banks) {
@@ -188,7 +198,10 @@ impl Controller {
             Command::EditShare(edit) => return ForBrowser(Request::EditShare(edit)),
             Command::CopyShared => return ForBrowser(Request::CopyShared),
             Command::SendLink => return ForBrowser(Request::SendLink),
-            Command::Deliver(delivery) => return ForBrowser(Request::Deliver(delivery)),
+            Command::Deliver(delivery) => {
+                self.note_delivery();
+                return ForBrowser(Request::Deliver(delivery));
+            }
             Command::AddressChanged => return ForBrowser(Request::FollowAddress),
             Command::Reload => return ForBrowser(Request::Reload),
             Command::LoadNewVersion => return ForBrowser(Request::LoadNewVersion),

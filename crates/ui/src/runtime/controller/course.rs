@@ -1,6 +1,8 @@
 //! Enters and leaves the lessons of the course. The page holds only their names, so opening one takes
 //! two steps: the controller asks for its text, and the driver comes back with it.
 
+use super::reload::Moves;
+use super::turn::Turn;
 use super::{Controller, Effect, Start};
 use crate::features::lesson::player::Source;
 use crate::features::run_kind::RunKind;
@@ -22,15 +24,17 @@ impl Controller {
             self.screen.state.look.panel = None;
             return self.cancel_loading();
         }
+        self.sync_homework();
+        self.homework.resumed = (self.homework.turn == Turn::Undecided).then_some(name);
         let step = self.saved_step(name);
         let ticket = self.begin_opening();
         self.effects.push_back(Effect::FetchLesson { name, step, ticket });
     }
 
     /// Returns the step at which the user left a lesson of the course.
-    fn saved_step(&self, lesson: &str) -> usize {
+    pub(super) fn saved_step(&self, lesson: &str) -> usize {
         let lesson = library::find(lesson);
-        let progress = lesson.and_then(|lesson| self.lessons.progress.of(lesson));
+        let progress = lesson.and_then(|lesson| self.homework.progress.of(lesson));
         progress.map_or(0, |progress| progress.step)
     }
 
@@ -63,10 +67,12 @@ impl Controller {
         text: &str,
         revision: Option<Revision>,
         step: usize,
+        moves: Option<Moves>,
     ) {
         let origin = revision.map_or(TextOrigin::SharedUnnamed, TextOrigin::Shared);
         let entry = library::find(name).filter(|entry| text.contains(entry.title));
-        self.open_scenario(text, origin, entry.map(Source::Course), Start::At(step));
+        let start = moves.map_or(Start::At(step), |moves| Start::InAttempt(step, moves));
+        self.open_scenario(text, origin, entry.map(Source::Course), start);
     }
 
     /// Returns the entry of the course that a scenario from a link may be a copy of.
@@ -137,7 +143,15 @@ impl Controller {
 
     pub(super) fn edit_lesson(&mut self) {
         // The editor tells a new request by its allocation.
-        self.lessons.run_text = self.lesson().map(|player| (*player.text).into());
+        let player = self.lesson().filter(|_| !self.withholds_key());
+        self.lessons.run_text = player.map(|player| (*player.text).into());
+    }
+
+    /// Plays the editor's text, and opens Share in it. If it fails, the editor says why.
+    pub(super) fn share_text(&mut self, text: &str) {
+        self.session.expect_import();
+        self.lessons.written_text = Some(text.into());
+        self.open_scenario(text, TextOrigin::Written, None, Start::Sharing);
     }
 
     /// Writes the run as a scenario, for Learn's editor.

@@ -1,27 +1,39 @@
 //! The panel in which a student hands in their work, deletes it, or brings it back from a link.
 
-use super::homework::HomeworkState;
+use super::turn::Turn;
 use super::{Controller, Effect};
+use crate::features::hand_in::other_student;
 use crate::features::hand_in::restoring::LinkedWork;
+use crate::features::hand_in::store::WorkbookStore;
 use crate::features::hand_in::workbook::{Record, Workbook};
-use crate::features::learn::progress::Progress;
-use crate::model::hand_in::{HandInCommand, HandInForm, OfferedLink};
+use crate::model::hand_in::{HandInCommand, HandInForm, WorkbookId};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::deletion;
-use crate::platform::work::{self, PROGRESS_KEY};
 use raftbank_engine::scenario::library::{Chapter, Entry};
 use std::rc::Rc;
 
-const NAME_KEY: &str = "raftbank-student";
-
 impl Controller {
     pub(super) fn open_hand_in(&mut self) {
-        // The first name of nameless work has replaced nobody's.
-        self.homework.replaced_name.take_if(|name| name.trim().is_empty());
         let form = HandInForm { is_from_learn: self.is_learning(), ..HandInForm::default() };
         self.screen.state.hand_in = Some(Rc::new(form));
+        self.homework.offered_link = None;
         self.show_panel(Some(Panel::HandIn));
+        self.continue_hand_in();
+    }
+
+    /// Goes on with what the panel was opened for, in the workbook that is now open.
+    pub(super) fn continue_hand_in(&mut self) {
+        if self.hand_in_form().is_some_and(|form| form.is_only_asking) {
+            return self.open_learn();
+        }
+        self.sync_homework();
+        let outcome = self.homework.offered_link.take().map(|link| self.restore_work(&link));
+        let owner = self.homework.name.clone();
+        if let Some(form) = self.hand_in_form() {
+            form.show_owner(owner);
+            form.restored = outcome;
+        }
         self.update_hand_in();
     }
 
@@ -29,92 +41,93 @@ impl Controller {
         if matches!(command, HandInCommand::Restore(_)) {
             self.open_hand_in();
         }
+        self.update_hand_in();
+        let is_decided = self.homework.turn != Turn::Undecided;
         let Some(form) = self.hand_in_form() else { return };
         let was_confirming = std::mem::take(&mut form.is_confirming);
         match command {
-            HandInCommand::Name(name) => {
-                let owner = form.owner.clone();
-                self.homework.replaced_name = Some(owner);
-                self.homework.unsaved_name = Some(name);
-            }
             HandInCommand::Confirm(is_confirming) => form.is_confirming = is_confirming,
-            HandInCommand::Delete if was_confirming && form.can_delete => {
-                form.restored = None;
-                // On a shared computer, a student makes room for their own link in this way.
-                let offered = form.offered.clone();
-                if self.delete_work() {
-                    self.accept_offer(offered);
+            HandInCommand::Restore(json) => self.offer_link(&json),
+            _ if !is_decided => {}
+            HandInCommand::Name(name) => {
+                form.name = name;
+                if form.is_naming || !form.has_other_name() {
+                    self.save_name();
                 }
             }
-            HandInCommand::Delete => {}
-            HandInCommand::Restore(json) => self.offer_link(json),
-            HandInCommand::Accept(true) => {
-                let offered = form.offered.take();
-                self.accept_offer(offered);
-            }
-            HandInCommand::Accept(false) => form.offered = None,
+            HandInCommand::NameTyped => form.is_naming &= !form.has_name(),
+            HandInCommand::CorrectName if form.has_name() => self.save_name(),
+            HandInCommand::Delete if was_confirming => self.delete_work(),
+            HandInCommand::CorrectName | HandInCommand::Delete => {}
+            HandInCommand::Copied => self.note_delivery(),
         }
         self.update_hand_in();
     }
 
-    /// Restores a link, or asks first if the work in this browser may be somebody else's.
-    fn offer_link(&mut self, json: String) {
-        match LinkedWork::from_json(&json) {
-            Ok(link) if link.needs_consent(&self.homework.workbook, &self.student_name()) => {
-                if let Some(form) = self.hand_in_form() {
-                    form.offered = Some(OfferedLink { json, forecast: Vec::new() });
-                }
-            }
-            Ok(link) => self.restore_work(&link),
-            Err(why) => self.show_notice(&format!("The link cannot be read: {why}")),
+    fn save_name(&mut self) {
+        let Some(form) = self.hand_in_form() else { return };
+        form.owner = form.name.trim().to_owned();
+        let name = form.owner.clone();
+        self.workbook_store().set_name(&name);
+    }
+
+    /// Ends the student's turn with this panel, since they have taken their link and may leave.
+    pub(super) fn note_delivery(&mut self) {
+        let Some(form) = self.hand_in_form().filter(|form| form.link.is_some()) else { return };
+        form.is_naming = false;
+        if self.homework.turn != Turn::Undecided {
+            self.homework.turn = Turn::Ending;
         }
     }
 
-    fn accept_offer(&mut self, offered: Option<OfferedLink>) {
-        if let Some(offered) = offered
-            && let Ok(link) = LinkedWork::from_json(&offered.json)
-        {
-            self.restore_work(&link);
+    /// Lists the workbooks that may be the same student's as a link.
+    pub(super) fn possible_owners(&self, link: &LinkedWork) -> Vec<WorkbookStore<'_>> {
+        self.workbooks().with_work().filter(|store| link.may_belong_to(&store.name())).collect()
+    }
+
+    /// Restores a link, or asks first if some work in this browser may be the same student's.
+    fn offer_link(&mut self, json: &str) {
+        let link = match LinkedWork::from_json(json) {
+            Ok(link) => link,
+            Err(why) => return self.show_notice(&format!("The link cannot be read: {why}")),
+        };
+        let owners = self.possible_owners(&link);
+        let same = owners.iter().find(|store| Workbook::load(*store).records() == link.records());
+        let new = || owners.is_empty().then(|| WorkbookId::random(self.platform.random()));
+        let certain = same.map(|store| store.id.clone()).or_else(new);
+        self.homework.offered_link = Some(link);
+        if let Some(id) = certain {
+            self.begin_turn(id);
+            self.continue_hand_in();
         }
     }
 
-    /// Merges the work in a link with that in this browser.
-    fn restore_work(&mut self, link: &LinkedWork) {
-        self.sync_homework();
-        if self.student_name().trim().is_empty() || self.homework.workbook.records().is_empty() {
-            self.homework.unsaved_name = Some(link.name.clone());
-            self.homework.replaced_name = None;
+    /// Merges a link into the open workbook, and says what that has done.
+    fn restore_work(&mut self, link: &LinkedWork) -> String {
+        if self.homework.name.is_empty() {
+            self.workbook_store().set_name(&link.name);
         }
         let outcome = link.outcome(&self.homework.workbook);
-        self.homework.unsaved = link.merged_with(&self.homework.workbook).records().to_vec();
-        self.sync_homework();
+        self.keep_work(link.merged_with(&self.homework.workbook).records());
 
         let completed = self.homework.workbook.records().iter().filter_map(Record::completed);
         let newly_done: Vec<_> =
-            completed.filter(|lesson| !self.lessons.progress.is_done(lesson)).collect();
+            completed.filter(|lesson| !self.homework.progress.is_done(lesson)).collect();
         for lesson in newly_done {
             self.note_progress(lesson, 0, 0, true);
         }
-        if let Some(form) = self.hand_in_form() {
-            form.offered = None;
-            form.restored = Some(outcome);
-        }
+        outcome
     }
 
-    /// Returns whether the work is gone. The page says so if it is not.
-    fn delete_work(&mut self) -> bool {
-        let is_deleted = student_keys().all(|key| work::clear(self.platform.work(), key));
+    /// Deletes the open workbook. The page says so if that fails.
+    fn delete_work(&mut self) {
+        let is_deleted = self.workbook_store().delete();
         deletion::report(is_deleted);
-        if !is_deleted {
-            return false;
+        if is_deleted {
+            self.homework.turn = Turn::Ending;
+            self.open_workbook(WorkbookId::random(self.platform.random()));
+            self.continue_hand_in();
         }
-        self.homework = HomeworkState::default();
-        self.lessons.progress = Progress::default();
-        // The open lesson still shows the last student's answers or moves.
-        if self.lesson().is_some() {
-            self.close_imported();
-        }
-        true
     }
 
     /// Returns the contents of the panel, while it is open.
@@ -126,26 +139,18 @@ impl Controller {
     /// Fills the open panel with what is stored, and asks for its link if that has changed.
     pub(crate) fn update_hand_in(&mut self) {
         let Some(mut form) = self.hand_in_form().map(std::mem::take) else { return };
-        let can_store = self.screen.display != Display::Embed;
-        self.homework
-            .unsaved_name
-            .take_if(|name| can_store && self.platform.work().set(NAME_KEY, name));
         self.sync_homework();
-
-        form.name = self.student_name();
-        form.owner.clone_from(self.homework.replaced_name.as_ref().unwrap_or(&form.name));
-        let missing = self.won_without_record();
-        let json = form.fill(self.homework.workbook.records(), &missing);
-        let is_stored = student_keys().any(|key| work::has_text(self.platform.work(), key));
-        form.can_delete = can_store && (is_stored || !form.rows.is_empty() || !missing.is_empty());
+        // Another tab may have named the workbook.
+        if form.owner != self.homework.name {
+            form.show_owner(self.homework.name.clone());
+        }
+        let json = form.fill(self.homework.workbook.records(), &self.won_without_record());
+        form.can_delete = self.screen.display != Display::Embed && self.has_something_to_delete();
         form.warnings.extend(self.keeping().warning().map(str::to_owned));
         form.is_in_frame = self.keeping().is_frame();
-        // Another tab can change the work while the question is open.
-        if let Some(offered) = &mut form.offered
-            && let Ok(link) = LinkedWork::from_json(&offered.json)
-        {
-            offered.forecast = link.forecast(&self.homework.workbook, &form.name);
-        }
+        form.is_confirming &= form.can_delete;
+        let has_any_work = self.workbooks().with_work().next().is_some();
+        form.other_student = self.owner().filter(|_| has_any_work).map(other_student);
 
         // A link is never shown for other contents than the panel's.
         if json != form.json {
@@ -157,21 +162,15 @@ impl Controller {
         self.screen.state.hand_in = Some(Rc::new(form));
     }
 
-    pub(super) fn student_name(&self) -> String {
-        self.homework
-            .unsaved_name
-            .clone()
-            .or_else(|| self.platform.work().get(NAME_KEY))
-            .unwrap_or_default()
+    pub(super) fn has_something_to_delete(&self) -> bool {
+        self.homework.progress.latest().is_some() || self.workbook_store().has_work()
     }
 
     /// Lists the challenges that Learn marks as done, but whose moves are not kept.
     fn won_without_record(&self) -> Vec<&'static Entry> {
-        // A round that cannot be graded is pointed out even if the storage refuses the progress.
-        let saved = Progress::load(self.platform.work());
-        let is_done = |entry: &Entry| saved.is_done(entry) || self.lessons.progress.is_done(entry);
         let records = self.homework.workbook.records();
         let has_record = |entry: &Entry| records.iter().any(|record| record.id == entry.name);
+        let is_done = |entry: &Entry| self.homework.progress.is_done(entry);
         Chapter::Challenges.lessons().filter(|entry| is_done(entry) && !has_record(entry)).collect()
     }
 
@@ -181,10 +180,4 @@ impl Controller {
             form.link = Some(link);
         }
     }
-}
-
-/// Lists the keys of all that is stored about a student. The name is last, so that a deletion which
-/// fails midway leaves no answers without it.
-fn student_keys() -> impl Iterator<Item = &'static str> {
-    Workbook::KEYS.into_iter().chain([PROGRESS_KEY, NAME_KEY])
 }

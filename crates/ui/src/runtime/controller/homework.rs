@@ -1,32 +1,44 @@
-//! Keeps a student's first answers and solutions.
+//! Keeps a student's first answers, solutions and progress in their workbook.
 //!
-//! All tabs share them through the store, which is read again before every change. So one tab
+//! All tabs share it through the store, which is read again before every change. So one tab
 //! neither overwrites what another has added, nor brings back what another has deleted.
 //!
 //! Only two commands decide a question: an option, and *Skip*. Until then, nothing plays its step.
+//! A lesson's end counts when the student reaches it, and not when the page opens there.
 
 use super::Controller;
+use super::turn::Turn;
 use crate::compat::stored;
 use crate::features::hand_in::marking::{self, Keeping};
+use crate::features::hand_in::restoring::LinkedWork;
+use crate::features::hand_in::store::Unsaved;
 use crate::features::hand_in::workbook::{Record, Workbook};
+use crate::features::learn::progress::Progress;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::sidebar::Marking;
+use crate::model::hand_in::WorkbookId;
 use crate::platform::address::Display;
+use crate::platform::work::{PROGRESS_KEY, WorkStore};
 use raftbank_bank::base::Revision;
 use raftbank_engine::scenario::FirstAnswer;
+use raftbank_engine::scenario::library::Entry;
 
 #[derive(Default)]
 pub(super) struct HomeworkState {
-    /// All of the student's work, as it was when the store was last read.
+    pub turn: Turn,
+    /// The workbook that the page shows.
+    pub open: WorkbookId,
+    /// Its owner's name, its records and its progress, as they were when the store was last read.
+    pub name: String,
     pub workbook: Workbook,
-    /// The work that is not in the store, newest first. It lasts for this visit.
-    pub unsaved: Vec<Record>,
-    /// The student's name, while it is not in the store.
-    pub unsaved_name: Option<String>,
-    /// The name that the work had before another was typed, for the rest of this visit.
-    pub replaced_name: Option<String>,
-    /// Whether the store has refused the latest progress, and so would refuse an answer.
-    pub has_refused_progress: bool,
+    pub progress: Progress,
+    pub unsaved: Unsaved,
+    /// A link that waits until the student has said whether some work here is theirs too.
+    pub offered_link: Option<LinkedWork>,
+    /// The lesson that was opened at a saved step before it was known whose step that is.
+    pub resumed: Option<&'static str>,
+    /// Whether the lesson on screen was opened with another workbook.
+    pub is_lesson_outdated: bool,
     /// Whether the last command was refused, because a question waits for its first answer.
     pub is_reminding: bool,
 }
@@ -41,21 +53,45 @@ impl Controller {
             && self.platform.has_sidebar()
     }
 
-    fn homework_player(&self) -> Option<&LessonPlayer> {
+    /// Whether what is done in the open lesson goes into the open workbook.
+    fn is_recording(&self) -> bool {
+        self.is_own_work()
+            && self.homework.turn != Turn::Undecided
+            && !self.homework.is_lesson_outdated
+    }
+
+    pub(super) fn homework_player(&self) -> Option<&LessonPlayer> {
         self.followed_lesson().filter(|player| player.is_homework() && self.is_own_work())
+    }
+
+    /// Returns the answer that counts for each question of a lesson.
+    fn first_answers(&self, player: &LessonPlayer) -> Vec<Option<FirstAnswer>> {
+        let mut blank = Record::blank(player);
+        blank.work.update_questions();
+        self.homework.workbook.find(&blank).unwrap_or(&blank).work.first_answers()
     }
 
     /// Returns the answer that counts for the question of the open step.
     fn first_answer(&self) -> Option<FirstAnswer> {
         let player = self.homework_player()?;
-        let question = player.question_index()?;
-        let mut blank = Record::blank(player);
-        blank.work.update_questions();
-        self.homework.workbook.find(&blank)?.work.first_answers()[question]
+        self.first_answers(player)[player.question_index()?]
     }
 
     pub(super) fn awaits_first_answer(&self) -> bool {
         self.homework_player().is_some_and(LessonPlayer::is_asking) && self.first_answer().is_none()
+    }
+
+    /// Whether the open lesson has a question whose answer could still count. The page then offers
+    /// its key to nobody but its author.
+    pub(crate) fn withholds_key(&self) -> bool {
+        self.lesson().is_some_and(|player| {
+            let is_unknown =
+                self.homework.turn == Turn::Undecided || self.homework.is_lesson_outdated;
+            let is_open = |first: &Option<FirstAnswer>| first.is_none() || is_unknown;
+            self.is_own_work()
+                && self.lessons.written_text.as_ref() != Some(&player.text)
+                && self.first_answers(player).iter().any(is_open)
+        })
     }
 
     pub(super) fn remind_of_question(&mut self) {
@@ -65,8 +101,8 @@ impl Controller {
 
     /// Keeps the chosen option, or that none was chosen, if this is the question's first answer.
     pub(super) fn note_answer(&mut self, chosen: Option<usize>) {
-        self.sync_homework();
-        if let Some(player) = self.homework_player().filter(|_| self.awaits_first_answer())
+        if self.is_recording()
+            && let Some(player) = self.homework_player().filter(|player| player.is_asking())
             && let Some(question) = player.question_index()
         {
             let mut record = Record::blank(player);
@@ -74,46 +110,104 @@ impl Controller {
             answers[question] =
                 Some(FirstAnswer { chosen, unix_seconds: self.platform.unix_seconds() });
             record.work.set_first_answers(&answers);
-            self.keep_work(record);
+            self.claim_workbook();
+            if self.awaits_first_answer() {
+                self.keep_work(&[record]);
+            }
         }
     }
 
-    /// Keeps the open lesson if it is finished or solved, or has answers from an earlier release.
-    pub(super) fn note_lesson(&mut self) {
-        self.sync_homework();
-        let Some(player) = self.homework_player() else { return };
-        let unclaimed =
-            stored::homework::unclaimed(self.platform.work(), &self.homework.workbook, player);
+    /// Saves the student's place in the lesson, and its result if they have just reached its end.
+    pub(super) fn save_progress(&mut self) {
+        let Some(player) = self.lesson().filter(|player| player.is_done() && self.is_recording())
+        else {
+            return self.save_position();
+        };
+        let lesson = player.source().course();
         let mut record = Record::blank(player);
         record.work.solution = player.own_solution(self.tip().world());
-        let is_done =
-            if record.has_challenge { record.work.solution.is_some() } else { player.is_done() };
-        for record in unclaimed.into_iter().chain(is_done.then_some(record)) {
-            self.keep_work(record);
+        // A lesson's questions have a record as soon as one is answered.
+        let has_no_task = !record.has_challenge && record.work.answers.is_empty();
+        if player.is_homework() && (record.work.solution.is_some() || has_no_task) {
+            self.claim_workbook();
+            self.keep_work(&[record]);
+        }
+        self.sync_homework();
+        if let (Some(lesson), Some(player)) =
+            (lesson, self.lesson().filter(|_| self.is_recording()))
+        {
+            let is_complete = !self.first_answers(player).contains(&None);
+            self.note_progress(lesson, 0, step_count(player), is_complete);
         }
     }
 
-    fn keep_work(&mut self, record: Record) {
-        self.homework.unsaved.insert(0, record);
+    /// Saves the student's place in the lesson, unless that is its end.
+    pub(super) fn save_position(&mut self) {
+        self.sync_homework();
+        let Some(player) = self.lesson().filter(|player| !player.is_done() && self.is_recording())
+        else {
+            return;
+        };
+        let old_answers =
+            stored::homework::unclaimed(&self.workbook_store(), &self.homework.workbook, player);
+        // A teacher's variant of a lesson may keep its title, but is not that lesson.
+        if let Some(lesson) = player.source().course() {
+            let steps = step_count(player);
+            self.note_progress(lesson, player.step_index().min(steps), steps, false);
+        }
+        if let Some(record) = old_answers {
+            self.keep_work(&[record]);
+        }
+    }
+
+    pub(super) fn note_progress(
+        &mut self,
+        lesson: &'static Entry,
+        step: usize,
+        steps: usize,
+        is_end: bool,
+    ) {
+        if self.homework.progress.note(lesson, step, steps, is_end) {
+            self.workbook_store().set(PROGRESS_KEY, &self.homework.progress.to_text());
+        }
+    }
+
+    /// Makes sure that the student has a workbook, and reads it.
+    fn claim_workbook(&mut self) {
+        if self.homework.turn == Turn::First {
+            self.begin_first_turn();
+        }
         self.sync_homework();
     }
 
-    /// Reads the store, and adds the unsaved work to it, except in an embed.
-    pub(super) fn sync_homework(&mut self) {
-        let store = self.platform.work();
-        let stored = Workbook::load(store);
-        let HomeworkState { workbook, unsaved, .. } = &mut self.homework;
-        *workbook = unsaved.iter().chain(stored.records()).cloned().collect();
-        if *workbook == stored || (self.screen.display != Display::Embed && workbook.save(store)) {
-            unsaved.clear();
+    /// Merges records into the open workbook. Their solutions replace the stored ones.
+    pub(super) fn keep_work(&mut self, records: &[Record]) {
+        let store = self.workbook_store();
+        let stored = Workbook::load(&store);
+        let merged: Workbook = records.iter().chain(stored.records()).cloned().collect();
+        if merged != stored {
+            self.workbooks().put_first(&store.id);
+            merged.save(&store);
         }
-        self.lessons.progress.has_records = !workbook.records().is_empty();
+        self.sync_homework();
+    }
+
+    /// Reads the open workbook again, since another tab may have changed it.
+    pub(super) fn sync_homework(&mut self) {
+        self.workbooks().save_unsaved();
+        self.look_for_work();
+        let store = self.workbook_store();
+        let (name, workbook, progress) =
+            (store.name(), Workbook::load(&store), Progress::load(&store));
+        self.homework.name = name;
+        self.homework.workbook = workbook;
+        self.homework.progress = progress;
     }
 
     pub(super) fn keeping(&self) -> Keeping {
         if self.screen.display == Display::Embed {
             Keeping::Embed
-        } else if !self.homework.unsaved.is_empty() || self.homework.has_refused_progress {
+        } else if !self.homework.unsaved.is_empty() {
             Keeping::Tab
         } else if self.platform.is_in_foreign_frame() {
             Keeping::ForeignFrame
@@ -122,13 +216,17 @@ impl Controller {
         }
     }
 
+    /// Returns the name on the open workbook, if there is one that another student could leave.
+    pub(super) fn owner(&self) -> Option<&str> {
+        let has_workbook = self.homework.turn != Turn::First && self.keeping() != Keeping::Embed;
+        has_workbook.then_some(&self.homework.name)
+    }
+
     pub(super) fn marking(&self) -> Option<Marking> {
-        let player = self.homework_player()?;
-        let replaced = self.homework.replaced_name.clone().filter(|name| !name.trim().is_empty());
         marking::line(
-            player,
+            self.homework_player()?,
             self.first_answer(),
-            replaced.unwrap_or_else(|| self.student_name()).trim(),
+            self.owner(),
             self.keeping(),
             self.homework.is_reminding,
         )
@@ -142,4 +240,10 @@ impl Controller {
         Some(begun.work.revision())
             .filter(|revision| begun.has_open_question() && *revision < Revision::CURRENT)
     }
+}
+
+/// Counts the steps at which a lesson can be resumed. Rounds are none, because their challenge
+/// always opens with all rules on.
+fn step_count(player: &LessonPlayer) -> usize {
+    if player.has_rounds() { 0 } else { player.prepared().step_count() }
 }

@@ -1,4 +1,4 @@
-//! Executes lesson commands (next, back, answer, retry a challenge), and saves course progress.
+//! Executes lesson commands (next, back, answer, retry a challenge).
 //!
 //! The [`LessonPlayer`] never touches the run: each of its commands returns a [`PlaybackRequest`],
 //! which is carried out here.
@@ -7,10 +7,9 @@
 //! branch is shown. A *stop* is the moment at which a step ends, and a *challenge* is a step in
 //! which the user must reach a goal.
 
+use super::Controller;
 use super::lesson_loader::{BLOCKING_MS, Loading};
-use super::{Controller, Platform};
 use crate::features::learn::editor::Problem;
-use crate::features::learn::progress::Progress;
 use crate::features::lesson::challenge_progress::ChallengeProgress;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::features::run_kind::RunKind;
@@ -18,15 +17,13 @@ use crate::features::timeline::auto_speed::Pacer;
 use crate::model::command::LessonCommand;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
-use crate::platform::work::PROGRESS_KEY;
 use crate::runtime::session::Script;
 use raftbank_engine::scenario::Moment;
-use raftbank_engine::scenario::library::Entry;
 use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::History;
 use std::rc::Rc;
 
-/// The state of lesson loading, course progress and the scenario editor.
+/// The state of lesson loading and the scenario editor.
 #[derive(Default)]
 pub(crate) struct LessonState {
     pub(super) loading: Option<Loading>,
@@ -35,17 +32,12 @@ pub(crate) struct LessonState {
     pub(crate) scripted_runs: u32,
     /// The error in the last scenario that failed to load.
     pub(super) problem: Option<Rc<Problem>>,
-    pub(super) progress: Progress,
+    /// The text that last came from the editor, a file or a script, and not from a link.
+    pub(super) written_text: Option<Rc<str>>,
     /// The panel that was open when loading started, such as the editor. It reopens on an error.
     pub(super) opened_from: Option<Panel>,
     /// The shown run as a scenario, once the user has asked for it.
     pub(super) run_text: Option<Rc<str>>,
-}
-
-impl LessonState {
-    pub(super) fn saved(platform: &dyn Platform) -> Self {
-        Self { progress: Progress::load(platform.work()), ..Self::default() }
-    }
 }
 
 impl Controller {
@@ -85,6 +77,7 @@ impl Controller {
         self.return_to_lesson();
         self.sync_lesson_branch();
         self.cancel_replay();
+        self.homework.resumed = None;
         match command {
             LessonCommand::Next if self.awaits_first_answer() => return self.remind_of_question(),
             LessonCommand::Next if self.continue_tour_step() => return,
@@ -119,6 +112,9 @@ impl Controller {
             }
             request => {
                 self.enter_tour_step();
+                if self.tour_player().is_some() {
+                    self.save_progress();
+                }
                 self.apply_request(request);
             }
         }
@@ -203,7 +199,7 @@ impl Controller {
         if plays {
             self.apply_request(PlaybackRequest::Play);
         }
-        self.save_progress();
+        self.save_position();
     }
 
     /// Starts the user's attempt, if the lesson has reached a challenge.
@@ -232,7 +228,14 @@ impl Controller {
         match request {
             // The player stays at the end of this run until the next one has loaded.
             PlaybackRequest::From(moment) => {
-                let next = std::mem::replace(player, before);
+                let next = player.clone();
+                self.save_progress();
+                self.session
+                    .run
+                    .kind
+                    .lesson_mut()
+                    .into_iter()
+                    .for_each(|open| open.clone_from(&before));
                 self.session.run.script.is_waiting = true;
                 self.play(false);
                 return self.load_next_run(next, moment);
@@ -283,41 +286,6 @@ impl Controller {
         match self.session.run.kind.lesson_mut() {
             Some(player) if ends_step => player.proceed(),
             _ => PlaybackRequest::Stay,
-        }
-    }
-
-    /// Saves the user's own progress in the lesson, and what there is to hand in.
-    pub(super) fn save_progress(&mut self) {
-        let Some(player) = self.lesson().filter(|_| self.is_own_work()) else {
-            return;
-        };
-        // A teacher's variant of a lesson may keep its title, but is not that lesson.
-        if let Some(lesson) = player.lesson().filter(|_| player.source().course().is_some()) {
-            // Some challenges have rounds in place of steps. Those are not resumed, because the
-            // challenge always opens with all rules on.
-            let step = if player.has_rounds() { 0 } else { player.step_index() };
-            let steps = if player.has_rounds() { 0 } else { player.prepared().step_count() };
-            self.note_progress(lesson, step, steps, player.is_done());
-        }
-        self.note_lesson();
-    }
-
-    /// Saves a position in a lesson of the course, except in an embed.
-    pub(super) fn note_progress(
-        &mut self,
-        lesson: &'static Entry,
-        step: usize,
-        steps: usize,
-        is_end: bool,
-    ) {
-        if self.screen.display != Display::Embed
-            && self.lessons.progress.note(lesson, step, steps, is_end)
-        {
-            // Another tab may have saved progress since this one read it.
-            let store = self.platform.work();
-            let mut saved = Progress::load(store);
-            saved.note(lesson, step, steps, is_end);
-            self.homework.has_refused_progress = !store.set(PROGRESS_KEY, &saved.to_text());
         }
     }
 }

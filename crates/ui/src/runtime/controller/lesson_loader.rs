@@ -7,10 +7,12 @@
 
 use super::Controller;
 use super::payment_file::PaymentLoad;
+use super::reload::Moves;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
 use crate::features::sidebar::start::step_index;
+use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use raftbank_engine::scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
@@ -37,6 +39,10 @@ pub(crate) enum Start {
     At(usize),
     /// At the tour's step with this index, in the bank that the visitor had before a reload.
     InBank(usize, Box<Run>),
+    /// In the challenge at this step, after the moves that the visitor had made before a reload.
+    InAttempt(usize, Moves),
+    /// At the first step, with Share open.
+    Sharing,
     /// At the step that a link names, if there is such a step.
     Linked(String),
     /// At the end of a submitted solution, once that is graded.
@@ -51,7 +57,7 @@ impl Start {
         match self {
             Self::Solution(_, work) => work.as_ref(),
             Self::Answers(work) => Some(work),
-            Self::At(_) | Self::InBank(..) | Self::Linked(_) => None,
+            _ => None,
         }
     }
 }
@@ -77,13 +83,21 @@ pub(super) enum Loading {
         player: Box<LessonPlayer>,
         to: Moment,
         shown_from_ms: f64,
+        then: Option<AfterReplay>,
     },
     Payments(PaymentLoad),
+}
+
+/// The part of a [`Start`] that needs the lesson on screen.
+pub(super) enum AfterReplay {
+    Repeat(Moves),
+    Share,
 }
 
 impl Controller {
     /// Starts loading a scenario at a step. An invalid scenario changes nothing.
     pub(crate) fn begin_scenario(&mut self, text: &str, step: usize) {
+        self.lessons.written_text = Some(text.into());
         self.open_scenario(text, TextOrigin::Written, None, Start::At(step));
     }
 
@@ -98,6 +112,7 @@ impl Controller {
         // Cancel any earlier load.
         self.cancel_loading();
         self.lessons.opened_from = None;
+        self.sync_homework();
         match Scenario::parse(text) {
             Ok(scenario) => {
                 let source = source.unwrap_or_else(|| Source::Text(scenario.fingerprint()));
@@ -117,11 +132,9 @@ impl Controller {
                 let loading = Loading::Preparing { preparation, text: text.into(), source, start };
                 self.lessons.loading = Some(loading);
                 self.lessons.problem = None;
-                self.continue_loading(BLOCKING_MS);
                 // Close Learn, so that the lesson or its loading progress is visible.
-                if self.lessons.problem.is_none() {
-                    self.lessons.opened_from = self.screen.state.look.panel.take();
-                }
+                self.lessons.opened_from = self.screen.state.look.panel.take();
+                self.continue_loading(BLOCKING_MS);
             }
             Err(error) => self.report_scenario_error(text, &error),
         }
@@ -138,17 +151,23 @@ impl Controller {
 
     /// Replays a lesson up to a moment, and continues from there.
     pub(super) fn return_to(&mut self, player: LessonPlayer, to: Moment) {
-        self.begin_replay(player, to, 0.0);
+        self.begin_replay(player, to, 0.0, None);
         self.continue_loading(BLOCKING_MS);
     }
 
     /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
     /// steps.
     pub(super) fn load_next_run(&mut self, player: LessonPlayer, to: Moment) {
-        self.begin_replay(player, to, self.platform.clock_ms() + NEXT_RUN_MS);
+        self.begin_replay(player, to, self.platform.clock_ms() + NEXT_RUN_MS, None);
     }
 
-    fn begin_replay(&mut self, player: LessonPlayer, to: Moment, shown_from_ms: f64) {
+    fn begin_replay(
+        &mut self,
+        player: LessonPlayer,
+        to: Moment,
+        shown_from_ms: f64,
+        then: Option<AfterReplay>,
+    ) {
         // On the page, the tour (the introductory lesson) goes on in the bank that the visitor has
         // changed. On a projector, it replays its own scenario as any other lesson does.
         let is_projector = self.screen.display == Display::Lecture;
@@ -157,7 +176,7 @@ impl Controller {
             Ok(replay) => {
                 let replay = Box::new(replay);
                 let player = Box::new(player);
-                let loading = Loading::Replaying { replay, player, to, shown_from_ms };
+                let loading = Loading::Replaying { replay, player, to, shown_from_ms, then };
                 self.lessons.loading = Some(loading);
             }
             Err(error) => self.show_notice(&error.to_string()),
@@ -206,13 +225,21 @@ impl Controller {
                     Err(error) => self.report_grading_error(&error),
                 }
             }
-            Loading::Replaying { mut replay, player, to, shown_from_ms } => {
+            Loading::Replaying { mut replay, player, to, shown_from_ms, then } => {
                 match replay.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(false) => {
                         self.lessons.loading =
-                            Some(Loading::Replaying { replay, player, to, shown_from_ms })
+                            Some(Loading::Replaying { replay, player, to, shown_from_ms, then })
                     }
-                    Ok(true) => self.show_lesson(replay.into_history(), *player, to),
+                    Ok(true) => {
+                        self.homework.is_lesson_outdated = false;
+                        self.show_lesson(replay.into_history(), *player, to);
+                        match then {
+                            Some(AfterReplay::Repeat(moves)) => self.repeat_moves(moves),
+                            Some(AfterReplay::Share) => self.show_panel(Some(Panel::Share)),
+                            None => {}
+                        }
+                    }
                     Err(error) => self.show_notice(&error.to_string()),
                 }
             }
@@ -231,12 +258,12 @@ impl Controller {
 
         // A link to a step that does not exist opens the first one, and says so.
         let index = match &start {
-            Start::At(index) | Start::InBank(index, _) => *index,
+            Start::At(index) | Start::InBank(index, _) | Start::InAttempt(index, _) => *index,
             Start::Linked(step) => step_index(step, lesson.step_count()).unwrap_or_else(|error| {
                 self.show_notice(&error.to_string());
                 0
             }),
-            Start::Solution(..) => 0,
+            Start::Solution(..) | Start::Sharing => 0,
             Start::Answers(_) => lesson.step_count(),
         };
 
@@ -244,8 +271,11 @@ impl Controller {
         let mut player = Box::new(LessonPlayer::new(lesson.clone(), source, index));
         player.outline = Scenario::parse(&text).ok().map(|scenario| scenario.outline());
         player.text = text;
+        let mut then = None;
         match start {
             Start::At(_) | Start::Linked(_) => {}
+            Start::InAttempt(_, moves) => then = Some(AfterReplay::Repeat(moves)),
+            Start::Sharing => then = Some(AfterReplay::Share),
             Start::InBank(_, run) => tour::keep_bank(&mut player, *run),
             Start::Answers(work) => player.handed_in = Some(work),
             Start::Solution(submission, work) => {
@@ -259,7 +289,8 @@ impl Controller {
             }
         }
         let from = player.from();
-        self.return_to(*player, from);
+        self.begin_replay(*player, from, 0.0, then);
+        self.continue_loading(BLOCKING_MS);
     }
 
     fn report_grading_error(&mut self, error: &SubmissionError) {

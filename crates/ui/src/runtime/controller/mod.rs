@@ -60,6 +60,7 @@ mod tamper;
 mod tests;
 mod time_travel;
 mod tour;
+mod turn;
 mod update;
 mod view_models;
 mod workspace;
@@ -117,7 +118,7 @@ impl Controller {
             },
             navigation: navigation::Navigation::default(),
             clock: clock::Clock::default(),
-            lessons: lesson::LessonState::saved(&*platform),
+            lessons: lesson::LessonState::default(),
             homework: homework::HomeworkState::default(),
             search: None,
             opening: None,

@@ -101,6 +101,7 @@ impl Controller {
 
     pub(crate) fn open_learn(&mut self) {
         self.cancel_loading();
+        self.sync_homework();
         self.screen.state.look.panel = Some(Panel::Learn);
         self.lessons.problem = None;
         self.lessons.run_text = None;

@@ -176,6 +176,7 @@ impl Controller {
             printout: None,
         };
         if page.narration.has_actions(&run.kind)
+            && !self.waits_for_student()
             && !page.has_compare_steps()
             && page.comparison.is_none()
         {

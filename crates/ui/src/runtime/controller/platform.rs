@@ -8,6 +8,7 @@ use crate::platform::screen_size::ScreenSize;
 use crate::platform::work::WorkStore;
 use crate::runtime::session::{Load, LoadTicket};
 use raftbank_sim::sim::{Action, Simulation};
+use std::rc::Rc;
 
 /// The services that the controller needs in the middle of an operation. The driver implements
 /// them with the browser's APIs, and the tests with a fake.
@@ -33,6 +34,8 @@ pub(crate) trait Platform {
     fn storage_get(&self, key: &str) -> Option<String>;
     fn storage_set(&self, key: &str, text: &str);
     fn work(&self) -> &dyn WorkStore;
+    /// Returns the text in the lesson editor, while that is on screen.
+    fn editor_text(&self) -> Option<Rc<str>>;
 
     /// Starts to collect the servers' writes to the saved bank.
     fn begin_batch(&self);

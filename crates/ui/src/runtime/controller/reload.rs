@@ -4,8 +4,12 @@ use super::Controller;
 use crate::features::attacks::Campaign;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use raftbank_bank::base::Revision;
+use raftbank_bank::base::{Revision, Time};
+use raftbank_sim::sim::Stamped;
 use serde::{Deserialize, Serialize};
+
+/// The longest time for which repeating a challenge's moves may block. The rest plays on screen.
+const REPEAT_MS_MAX: f64 = 2_000.0;
 
 /// The stored form of the run on screen.
 #[derive(Serialize, Deserialize)]
@@ -18,13 +22,21 @@ pub(crate) enum SavedScreen {
     Payments(String),
     /// Compare's copy of the user's own bank, as JSON.
     OwnCopy(String),
-    /// A scenario's text, the current step, and its engine revision, which releases up to 0.8.0 left out.
+    /// A scenario's text, the current step, its engine revision, and an open attempt at its
+    /// challenge. Releases up to 0.8.0 left the last two out.
     #[serde(rename = "Story")]
-    Lesson(String, usize, #[serde(default)] Option<Revision>),
+    Lesson(String, usize, #[serde(default)] Option<Revision>, #[serde(default)] Option<Moves>),
     /// The tour's text, the current step, and the visitor's run in it as JSON.
     Tour(String, usize, String),
     /// The unsaved bank of an attack, which a reload throws away.
     Sandbox,
+}
+
+/// An undecided attempt at a challenge.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Moves {
+    actions: Vec<Stamped>,
+    until: Time,
 }
 
 impl Controller {
@@ -38,7 +50,12 @@ impl Controller {
                 let (text, step) = (player.text.to_string(), player.step_index());
                 match self.tour_bank() {
                     Some(run) => SavedScreen::Tour(text, step, run.to_json()),
-                    None => SavedScreen::Lesson(text, step, Some(player.prepared().revision())),
+                    None => SavedScreen::Lesson(
+                        text,
+                        step,
+                        Some(player.prepared().revision()),
+                        self.open_moves(),
+                    ),
                 }
             }
             RunKind::Sandbox(_) => SavedScreen::Sandbox,
@@ -52,6 +69,27 @@ impl Controller {
                 }
             }
         })
+    }
+
+    /// Returns the student's moves in the open challenge, unless they have won it already.
+    fn open_moves(&self) -> Option<Moves> {
+        let player = self.homework_player().filter(|player| !player.is_done())?;
+        player.progress().filter(|progress| !progress.shows_solution)?;
+        let graded = self.branches().get(self.session.run.script.branch?)?;
+        let world = graded.history().tip().world();
+        let actions = world.actions().get(player.from().actions..)?.to_vec();
+        (!actions.is_empty()).then(|| Moves { actions, until: world.now() })
+    }
+
+    /// Brings the challenge that has just opened back to where it was before the reload.
+    pub(super) fn repeat_moves(&mut self, Moves { actions, until }: Moves) {
+        self.session.run.script.steps = actions.into();
+        // The student has seen the pauses on the way.
+        self.lessons.scripted_runs += 1;
+        self.run_until(until, REPEAT_MS_MAX);
+        self.lessons.scripted_runs -= 1;
+        self.play(false);
+        self.skip_announcements();
     }
 
     /// Returns the open lesson's name in the course. It is empty for any other lesson.

@@ -110,7 +110,9 @@ impl Room {
             | Banks(_)
             | Reload
             | LoadNewVersion => Self::BANK,
-            Learn | Story(_) | ShowText | EditLesson | Compare(_) | HandIn(_) => Self::BANK,
+            Learn | Story(_) | ShowText | EditLesson | Compare(_) | HandIn(_) | Workbook(_) => {
+                Self::BANK
+            }
             ChooseFile | ChooseBankFile | Download(_) | EditShare(_) | CopyShared | SendLink
             | Deliver(_) => Self::BANK,
         })

@@ -63,7 +63,7 @@ impl Controller {
         })
     }
 
-    /// Returns the command for the letter of an option on the projector, until the question is answered.
+    /// Returns the command for the number of an option on the projector, until the question is answered.
     pub(crate) fn answer_for(&self, press: Press) -> Option<Command> {
         let option = press.option()?;
         let is_offered = option < self.projected_options()? && self.is_asking();

@@ -7,6 +7,7 @@ use crate::features::balances::ServerBalances;
 use crate::features::banks::BankList;
 use crate::features::branches::Comparison;
 use crate::features::compare::CompareView;
+use crate::features::hand_in::whose::WhoseWork;
 use crate::features::inspector::Inspector;
 use crate::features::narrator::Narration;
 use crate::features::search;
@@ -21,6 +22,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(crate) enum Sidebar {
     Panel(OpenPanel),
+    WhoseWork(Rc<WhoseWork>),
     /// The differences between two branches that are side by side.
     Branches(Rc<Comparison>),
     Tamper(Rc<TamperPanel>),
@@ -79,8 +81,9 @@ impl Controller {
     /// Returns the first contents that apply. The order of the checks is their precedence.
     fn sidebar(&self, page: &PageModel) -> Sidebar {
         let (state, narration) = (&self.screen.state, &*page.narration);
+        let question = self.whose_work().map(|question| Sidebar::WhoseWork(Rc::new(question)));
         if let Some(panel) = self.panel_contents() {
-            return Sidebar::Panel(panel);
+            return question.unwrap_or(Sidebar::Panel(panel));
         }
 
         if self.backup_question().is_some() {
@@ -133,6 +136,7 @@ impl Controller {
         }
         match (narration, self.ending()) {
             (Narration::Bank(_), Some(ending)) => Sidebar::Ending(Rc::new(ending)),
+            (Narration::Lesson(_), _) => question.unwrap_or(Sidebar::Narration),
             _ => Sidebar::Narration,
         }
     }

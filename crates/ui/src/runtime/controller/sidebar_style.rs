@@ -91,7 +91,7 @@ impl SidebarStyle {
         let has_dots = page.narration.step().is_some_and(|step| step.footer.steps.is_some());
         let shows_server = matches!(&page.sidebar, Sidebar::Inspector { inspector, .. } if inspector.disk.is_some());
         let page_classes = [
-            ("with-panel", matches!(page.sidebar, Sidebar::Panel(_))),
+            ("with-panel", matches!(page.sidebar, Sidebar::Panel(_) | Sidebar::WhoseWork(_))),
             ("with-selection", has_selection),
             ("with-long-sidebar", shows_server || tone == Some(Tone::Alarm)),
             ("with-lesson-buttons", has_dots || tone == Some(Tone::Done)),
@@ -127,7 +127,10 @@ impl Mode {
             (Sidebar::Inspector { .. }, _) => Self::Inspector,
             (Sidebar::Message(_), _) => Self::Message,
             (Sidebar::Panel(OpenPanel::Settings(_)), _) => Self::Settings,
-            (Sidebar::Panel(_) | Sidebar::Tamper(_) | Sidebar::Search(_), _) => Self::Panel,
+            (
+                Sidebar::Panel(_) | Sidebar::WhoseWork(_) | Sidebar::Tamper(_) | Sidebar::Search(_),
+                _,
+            ) => Self::Panel,
         }
     }
 

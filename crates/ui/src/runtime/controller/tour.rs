@@ -71,7 +71,6 @@ impl Controller {
         state.look.paying = None;
         state.why = None;
         state.strip = state.strip.rewound();
-        self.save_progress();
     }
 
     /// Lets the visitor's tour go on in the branch that they view, so that Next keeps its payments.

@@ -4,6 +4,7 @@
 use super::{Controller, PageModel};
 use crate::features::diagram::PageContext;
 use crate::features::diagram::controls::Controls;
+use crate::features::hand_in::other_student;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
 use crate::features::lesson::step_view::{Gestures, names_mining, names_prev_log, serial_numbers};
@@ -92,10 +93,14 @@ impl Controller {
 
     pub(crate) fn learn(&self) -> Option<Learn> {
         self.is_learning().then(|| Learn {
-            progress: self.lessons.progress.clone(),
+            progress: self.homework.progress.clone(),
             problem: self.lessons.problem.clone(),
             run_text: self.lessons.run_text.clone(),
-            has_open_lesson: self.lesson().is_some(),
+            has_homework: self.homework.progress.has_finished_homework()
+                || !self.homework.workbook.records().is_empty(),
+            can_delete: self.has_something_to_delete(),
+            other_student: self.owner().map(other_student),
+            can_edit_lesson: self.lesson().is_some() && !self.withholds_key(),
         })
     }
 
@@ -112,7 +117,8 @@ impl Controller {
     /// `has_answers` says otherwise, answers are printed only once the lesson is finished.
     pub(crate) fn printout(&self, page: &PageModel, has_answers: Option<bool>) -> Printout {
         let lesson = self.followed_lesson().and_then(|player| {
-            Printout::of_lesson(player.prepared(), has_answers.unwrap_or(player.is_done()))
+            let has_answers = has_answers.unwrap_or(player.is_done()) && !self.withholds_key();
+            Printout::of_lesson(player.prepared(), has_answers)
         });
         lesson.unwrap_or_else(|| {
             let inspector = page.details.inspector.as_deref().filter(|_| page.card().is_none());

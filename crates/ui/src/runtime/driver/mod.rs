@@ -119,6 +119,7 @@ impl Runtime {
         runtime.with(|driver| {
             driver.controller.screen.narrator.rescue = storage::take_rescue_notice();
             driver.restore_attacks();
+            driver.restore_turn();
             driver.controller.skip_to_first_election();
             driver.set_display_class();
             driver.start_at_address(&runtime);

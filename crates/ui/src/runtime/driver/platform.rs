@@ -2,6 +2,7 @@
 
 use super::storage;
 use crate::features::banks::Durability;
+use crate::features::learn;
 use crate::features::sidebar::banner::Banner;
 use crate::platform::address::{Display, EmbedParts};
 use crate::platform::screen_size::ScreenSize;
@@ -9,6 +10,7 @@ use crate::platform::work::WorkStore;
 use crate::platform::{browser, crash_journal};
 use crate::runtime::controller::Platform;
 use raftbank_sim::sim::{Action, Simulation};
+use std::rc::Rc;
 
 pub(super) struct Browser;
 
@@ -52,6 +54,10 @@ impl Platform for Browser {
 
     fn work(&self) -> &dyn WorkStore {
         &browser::BrowserStore
+    }
+
+    fn editor_text(&self) -> Option<Rc<str>> {
+        learn::component::editor_text()
     }
 
     fn storage_get(&self, key: &str) -> Option<String> {

@@ -28,12 +28,19 @@ const FAULTS_KEY: &str = "raftbank-faults";
 
 const ATTACKS_KEY: &str = "raftbank-attacks";
 
+/// The key of the workbook that a student was working in.
+const TURN_KEY: &str = "raftbank-turn";
+
 impl Driver {
     /// Stores the run that is on screen, unless it is the user's own bank.
     pub(super) fn save_for_reload(&self) {
         self.save_faults();
         if let Some(note) = self.controller.attacks_note() {
             browser::tab_storage_set(ATTACKS_KEY, &note);
+        }
+        browser::tab_storage_remove(TURN_KEY);
+        if let Some(note) = self.controller.turn_note() {
+            browser::tab_storage_set(TURN_KEY, &note);
         }
         browser::tab_storage_remove(LESSON_KEY);
         let Some(saved) = self.controller.saved_screen() else {
@@ -50,6 +57,14 @@ impl Driver {
     pub(super) fn restore_attacks(&mut self) {
         self.controller
             .restore_attacks(&browser::tab_storage_take(ATTACKS_KEY).unwrap_or_default());
+    }
+
+    /// Lets the student go on after a reload. Whoever opens an address in this tab may be another.
+    pub(super) fn restore_turn(&mut self) {
+        if let Some(note) = browser::tab_storage_take(TURN_KEY).filter(|_| browser::was_reloaded())
+        {
+            self.controller.resume_turn(&note);
+        }
     }
 
     fn save_faults(&self) {
@@ -121,7 +136,7 @@ pub(crate) fn restore(runtime: &Runtime) {
         SavedScreen::Tour(text, step, run) => {
             runtime.with(|driver| driver.controller.resume_tour(&text, step, &run));
         }
-        SavedScreen::Lesson(text, step, revision) => {
+        SavedScreen::Lesson(text, step, revision, moves) => {
             // A page of release 0.4.0 has left the name only in the address.
             let address = browser::address();
             let name = match (&lesson, LinkTarget::of(&address)) {
@@ -129,7 +144,8 @@ pub(crate) fn restore(runtime: &Runtime) {
                 (None, Some(LinkTarget::Lesson(name))) => name,
                 (None, _) => "",
             };
-            runtime.with(|driver| driver.controller.reopen_lesson(name, &text, revision, step));
+            runtime
+                .with(|driver| driver.controller.reopen_lesson(name, &text, revision, step, moves));
         }
     }
 }

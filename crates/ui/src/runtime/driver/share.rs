@@ -133,7 +133,7 @@ impl Driver {
     }
 
     fn lesson_share(&self) -> Option<LessonShare> {
-        self.controller.followed_lesson().map(LessonShare::of)
+        Some(LessonShare::of(self.controller.followed_lesson()?, self.controller.withholds_key()))
     }
 
     /// Changes an option, and rebuilds the link if it depends on that option.
@@ -204,9 +204,10 @@ impl Driver {
         let run = sharing.run_with_options();
         let options = sharing.options.clone();
         let player = self.controller.followed_lesson();
-        let lesson = player.map(|player| {
-            (LessonShare::of(player), player.text.clone(), player.prepared().revision())
-        });
+        let lesson = self
+            .lesson_share()
+            .zip(player)
+            .map(|(lesson, player)| (lesson, player.text.clone(), player.prepared().revision()));
 
         // A run that is open in Compare opens there again, with the same settings.
         let compared =

@@ -8,7 +8,7 @@ use crate::features::learn::editor::reference::{SECTIONS, Section};
 use crate::model::command::Command;
 use crate::platform::browser::{self, BrowserStore};
 use crate::widgets::press::{on, value_of};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -17,6 +17,7 @@ thread_local! {
     /// The texts outlive the editor, so that playing one does not lose it if the storage has
     /// refused it.
     static DOCUMENT: RefCell<Document<BrowserStore>> = RefCell::new(Document::load(BrowserStore));
+    static IS_SHOWN: Cell<bool> = const { Cell::new(false) };
 }
 
 #[derive(Properties, PartialEq)]
@@ -30,6 +31,10 @@ pub(crate) struct Props {
 pub(crate) fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
     let shown = use_state(current);
+    use_effect_with((), |()| {
+        IS_SHOWN.set(true);
+        || IS_SHOWN.set(false)
+    });
     let draft = &*shown;
     let is_unsaved = DOCUMENT.with_borrow(|document| document.drafts.is_unsaved(draft));
     let previous = DOCUMENT.with_borrow(|document| document.drafts.previous(draft));
@@ -156,6 +161,11 @@ fn reference(section: &Section, is_open: bool) -> Html {
             <dl>{ for section.rows.iter().map(row) }</dl>
         </details>
     }
+}
+
+/// Returns the text in the editor, while that is on screen.
+pub(crate) fn editor_text() -> Option<Rc<str>> {
+    IS_SHOWN.get().then(current)
 }
 
 fn current() -> Rc<str> {

@@ -4,11 +4,13 @@ mod deletion;
 mod editor;
 mod icon;
 
+pub(crate) use editor::editor_text;
+
 use super::progress::Progress;
 use super::{CORE_PATH, CorePath, Learn, Lesson, Resume, State, chapters, found, resume};
 use crate::features::palette::tools::{self, TOOLS};
 use crate::model::command::Command;
-use crate::model::hand_in::HandInCommand;
+use crate::model::hand_in::{HandInCommand, WorkbookCommand};
 use crate::model::queries::glossary;
 use crate::model::selection::Panel;
 use crate::text::typeset::typeset;
@@ -73,6 +75,9 @@ pub fn LearnPage(props: &Props) -> Html {
                 if let Some(resume) = resume(&learn.progress) {
                     { resume_card(&resume, send) }
                 }
+                if let Some(label) = &learn.other_student {
+                    <p class="other-student"><button type="button" class="why" onclick={press(send, Command::Workbook(WorkbookCommand::Ask))}>{ label }</button></p>
+                }
                 <div role="search">
                     <label class="find">
                         { Icon::Search.view() }
@@ -81,7 +86,7 @@ pub fn LearnPage(props: &Props) -> Html {
                     </label>
                 </div>
                 if found.is_none() {
-                    if learn.progress.has_homework() {
+                    if learn.has_homework {
                         { card("Hand in your answers", "One link holds all that you have answered and solved.", press(send, Command::Show(Some(Panel::HandIn)))) }
                     }
                     <div class="learn-tools">{ for TOOLS.map(|tool| card(tool.name, tool.about, press(send, tool.command))) }</div>
@@ -100,10 +105,10 @@ pub fn LearnPage(props: &Props) -> Html {
                     <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                     <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
-                    if learn.progress.latest().is_some() {
+                    if learn.can_delete {
                         <button type="button" class="why" onclick={ask_to_delete(send)}>{ "Delete your progress" }</button>
                     }
-                    if learn.has_open_lesson {
+                    if learn.can_edit_lesson {
                         <button type="button" class="why" onclick={press(send, Command::EditLesson)}>{ "Edit the open lesson" }</button>
                     }
                     <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>

@@ -30,7 +30,10 @@ pub(crate) struct Browser {
     pub durability: Rc<Cell<Durability>>,
     pub is_in_foreign_frame: bool,
     pub hides_sidebar: bool,
-    pub unix_seconds: u64,
+    pub unix_seconds: Rc<Cell<u64>>,
+    /// The number of random numbers that the site's visits have drawn.
+    pub draws: Rc<Cell<u64>>,
+    pub editor_text: Option<Rc<str>>,
     pub size: ScreenSize,
     /// The real time that passes with each look at the clock. At 0, no work budget ever runs out.
     pub tick_ms: f64,
@@ -77,6 +80,7 @@ impl Controller {
                 }
                 self.refresh();
             }
+            Sequel::ForBrowser(BrowserRequest::Deliver(_)) => self.refresh(),
             Sequel::ForBrowser(command) => panic!("{command:?} needs a browser"),
         }
     }
@@ -146,7 +150,7 @@ impl Platform for Browser {
     }
 
     fn unix_seconds(&self) -> u64 {
-        self.unix_seconds
+        self.unix_seconds.get()
     }
 
     fn has_sidebar(&self) -> bool {
@@ -165,8 +169,12 @@ impl Platform for Browser {
         self
     }
 
+    fn editor_text(&self) -> Option<Rc<str>> {
+        self.editor_text.clone()
+    }
+
     fn random(&self) -> u64 {
-        7
+        7 + self.draws.replace(self.draws.get() + 1)
     }
 
     fn prefers_reduced_motion(&self) -> bool {

@@ -3,6 +3,8 @@
 mod first_answers;
 mod restoring;
 mod revisions;
+mod screen;
+mod turns;
 
 use super::browser::{Browser, act, open};
 use super::sight::View;
@@ -10,10 +12,11 @@ use crate::features::hand_in::LAST_ROUND_ONLY;
 use crate::features::hand_in::marking::Keeping;
 use crate::features::lesson::player::Source;
 use crate::model::command::{Command, LessonCommand, Travel};
-use crate::model::hand_in::{HandInCommand, HandInForm};
+use crate::model::hand_in::{HandInCommand, HandInForm, WorkbookCommand};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::work::WorkStore;
+use crate::runtime::controller::turn::Turn;
 use crate::runtime::controller::{Controller, Start};
 use raftbank_bank::base::Span;
 use raftbank_engine::scenario::library::{self, LOSE_MONEY, TOUR};
@@ -50,7 +53,37 @@ fn is_solved(text: &str, work: &LessonWork) -> bool {
     grading.advance(u64::MAX).unwrap().unwrap().result.is_ok()
 }
 
+impl Browser {
+    /// Opens the page as the student who used it last.
+    pub(super) fn come_back(&self) -> Controller {
+        let mut controller = self.open(Display::Page);
+        controller.continue_last_work();
+        controller
+    }
+
+    fn at(unix_seconds: u64) -> Self {
+        let browser = Self::default();
+        browser.unix_seconds.set(unix_seconds);
+        browser
+    }
+}
+
 impl Controller {
+    fn continue_last_work(&mut self) {
+        self.sync_homework();
+        if self.homework.turn == Turn::Undecided {
+            self.begin_turn(self.homework.open.clone());
+        }
+    }
+
+    /// Presses the button in the sidebar whose label begins with these words.
+    #[track_caller]
+    fn choose(&mut self, words: &str) {
+        let view = View::of(self);
+        let command = view.button(words).and_then(|button| button.command.clone());
+        self.send(command.unwrap_or_else(|| panic!("“{words}” can’t be pressed: {view:#?}")));
+    }
+
     fn press(&mut self, command: LessonCommand) {
         self.send(Command::Story(command));
     }
@@ -58,6 +91,7 @@ impl Controller {
     /// Goes through the remaining steps, and gives this answer to every question.
     fn take_steps(&mut self, answer: usize) {
         while self.player().step().is_some() {
+            assert!(!self.waits_for_student());
             let is_asking = self.player().is_asking();
             self.press(if is_asking { LessonCommand::Answer(answer) } else { LessonCommand::Next });
         }
@@ -86,9 +120,19 @@ impl Controller {
 
     /// Returns the lessons in the link.
     pub(super) fn handed_in(&mut self) -> Vec<LessonWork> {
-        self.open_panel();
-        let json = self.edit(HandInCommand::Name("Ada".to_owned())).json;
+        let form = self.open_panel();
+        assert_eq!(self.whose_work(), None);
+        let is_named = form.has_name() || form.rows.is_empty();
+        let json =
+            if is_named { form } else { self.edit(HandInCommand::Name("Ada".to_owned())) }.json;
         json.map_or(Vec::new(), |json| Homework::from_json(&json).unwrap().lessons().to_vec())
+    }
+
+    fn has_homework(&mut self) -> bool {
+        self.open_learn();
+        let learn = self.learn().unwrap();
+        self.send(Command::Learn);
+        learn.has_homework
     }
 
     fn offers_hand_in(&mut self) -> bool {
@@ -99,11 +143,12 @@ impl Controller {
 #[test]
 fn one_link_holds_the_first_answers_and_solutions_of_all_tabs_in_the_courses_order() {
     let browser = Browser::default();
-    let mut first = browser.open(Display::Page);
-    let mut second = browser.open(Display::Page);
+    let mut first = browser.come_back();
+    let mut second = browser.come_back();
     first.open_lesson(CHALLENGE, 0);
     first.win_by("pause S1");
     assert!(first.offers_hand_in());
+    second.continue_last_work();
     second.finish(TERMS, 1);
     assert!(second.offers_hand_in());
 
@@ -111,7 +156,7 @@ fn one_link_holds_the_first_answers_and_solutions_of_all_tabs_in_the_courses_ord
     first.press(LessonCommand::Again);
     first.send(act("crash S2"));
     first.finish(TERMS, 0);
-    let lessons = browser.open(Display::Page).handed_in();
+    let lessons = browser.come_back().handed_in();
     let [terms, challenge] = &lessons[..] else { panic!("{lessons:?}") };
     assert_eq!(*terms, LessonWork::new(course(TERMS), &prepared(text(TERMS)), vec![Some(1)], None));
     assert_eq!(challenge.lesson, course(CHALLENGE));
@@ -123,7 +168,7 @@ fn lessons_that_ask_at_the_same_step_keep_their_own_first_answers() {
     let browser = Browser::default();
     let taken = [("who_may_lead", 1), ("two_leaders_at_once", 0)];
     for (name, answer) in taken {
-        let mut controller = browser.open(Display::Page);
+        let mut controller = browser.come_back();
         controller.open_lesson(name, 0);
         assert!(controller.player().is_asking(), "{name} begins with a question");
         controller.take_steps(answer);
@@ -133,13 +178,13 @@ fn lessons_that_ask_at_the_same_step_keep_their_own_first_answers() {
         let questions = lesson.steps().filter(|shown| shown.step.question.is_some());
         LessonWork::new(course(name), &lesson, questions.map(|_| Some(answer)).collect(), None)
     });
-    assert_eq!(browser.open(Display::Page).handed_in(), expected);
+    assert_eq!(browser.come_back().handed_in(), expected);
 }
 
 #[test]
 fn the_link_waits_for_a_name_which_is_remembered() {
     let browser = Browser::default();
-    let mut controller = browser.open(Display::Page);
+    let mut controller = browser.come_back();
     controller.finish(TERMS, 0);
     assert_eq!(controller.open_panel().json, None);
     assert_eq!(controller.edit(HandInCommand::Name(" ".to_owned())).json, None);
@@ -148,27 +193,27 @@ fn the_link_waits_for_a_name_which_is_remembered() {
     let json = controller.edit(HandInCommand::Name("Ada".to_owned())).json.unwrap();
     controller.receive_homework_link(&outdated, "outdated".to_owned());
     assert_eq!(controller.hand_in_form().unwrap().link, None);
-    assert_eq!(browser.open(Display::Page).open_panel().json, Some(json));
+    assert_eq!(browser.come_back().open_panel().json, Some(json));
 }
 
 #[test]
 fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
     let browser = Browser::default();
-    let mut controller = browser.open(Display::Page);
+    let mut controller = browser.come_back();
     controller.begin_scenario(OWN, 0);
     controller.press(LessonCommand::Answer(0));
 
-    let mut controller = browser.open(Display::Page);
-    controller.reopen_lesson("", OWN, None, 0);
+    let mut controller = browser.come_back();
+    controller.reopen_lesson("", OWN, None, 0, None);
     controller.take_steps(1);
     let source = LessonSource::Text(OWN.to_owned());
     let unsolved = LessonWork::new(source, &prepared(OWN), vec![Some(0)], None);
     assert_eq!(controller.handed_in(), [unsolved]);
     controller.win_by("crash S1");
 
-    let mut controller = browser.open(Display::Page);
-    assert!(controller.lessons.progress.has_homework());
-    controller.reopen_lesson("", OWN, None, 1);
+    let mut controller = browser.come_back();
+    assert!(controller.has_homework());
+    controller.reopen_lesson("", OWN, None, 1, None);
     let lessons = controller.handed_in();
     assert!(lessons.len() == 1 && is_solved(OWN, &lessons[0]));
 }
@@ -178,7 +223,7 @@ fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
     let browser = Browser::default();
     let reworded = OWN.replace("predict \"", "predict \"Think. ");
     for (text, option) in [(OWN, 1), (&reworded, 0)] {
-        let mut controller = browser.open(Display::Page);
+        let mut controller = browser.come_back();
         controller.begin_scenario(text, 0);
         controller.press(LessonCommand::Answer(option));
         let answers = controller.handed_in().into_iter().map(|work| work.answers);
@@ -190,7 +235,7 @@ fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
 fn a_lesson_is_the_courses_after_a_reload_or_as_a_copy_but_not_as_a_variant() {
     let terms = Source::Course(library::find(TERMS).unwrap());
     let mut controller = open();
-    controller.reopen_lesson(TERMS, text(TERMS), None, QUESTION);
+    controller.reopen_lesson(TERMS, text(TERMS), None, QUESTION, None);
     assert_eq!(*controller.player().source(), terms);
     controller.open_copy(
         text(TERMS),
@@ -225,7 +270,7 @@ fn the_tour_the_projector_a_shown_solution_and_the_work_in_a_link_do_not_count()
     projector.finish(TERMS, 0);
     projector.open_lesson(CHALLENGE, 0);
     projector.win_by("pause S1");
-    let mut controller = browser.open(Display::Page);
+    let mut controller = browser.come_back();
     controller.open_lesson(TOUR, usize::MAX);
     for (name, start) in
         [(TERMS, Start::Answers(answers)), (CHALLENGE, Start::Solution(solution, None))]
@@ -236,7 +281,7 @@ fn the_tour_the_projector_a_shown_solution_and_the_work_in_a_link_do_not_count()
     controller.press(LessonCommand::Again);
     controller.press(LessonCommand::Solve);
     controller.watch();
-    assert!(!controller.offers_hand_in() && !controller.lessons.progress.has_homework());
+    assert!(!controller.offers_hand_in() && !controller.has_homework());
     assert_eq!(controller.handed_in(), []);
 
     // The projector has not used up the first answer either.
@@ -303,8 +348,8 @@ fn work_from_release_0_4_0_is_included_or_named_as_missing() {
     ] {
         browser.preferences.borrow_mut().insert(key.to_owned(), value.to_owned());
     }
-    let mut controller = browser.open(Display::Page);
-    assert!(controller.lessons.progress.has_homework());
+    let mut controller = browser.come_back();
+    assert!(controller.has_homework());
     let terms = LessonWork::new(course(TERMS), &prepared(text(TERMS)), vec![Some(0)], None);
     assert_eq!(controller.handed_in(), [terms]);
     let warnings = controller.open_panel().warnings;
@@ -329,9 +374,9 @@ fn without_storage_the_link_works_for_this_visit_and_says_so() {
 #[test]
 fn only_a_confirmed_delete_clears_the_work_and_no_tab_brings_it_back() {
     let browser = Browser::default();
-    let mut other = browser.open(Display::Page);
+    let mut other = browser.come_back();
     other.finish(TERMS, 1);
-    let mut controller = browser.open(Display::Page);
+    let mut controller = browser.come_back();
     controller.send(Command::Reset { seed: 1 });
     assert_eq!(controller.handed_in().len(), 1);
     assert_eq!(controller.edit(HandInCommand::Delete).rows.len(), 1);
@@ -339,26 +384,26 @@ fn only_a_confirmed_delete_clears_the_work_and_no_tab_brings_it_back() {
     controller.edit(HandInCommand::Confirm(true));
     let form = controller.edit(HandInCommand::Delete);
     assert!(form.rows.is_empty() && form.name.is_empty() && form.json.is_none());
-    assert!(!controller.lessons.progress.has_homework());
+    assert!(!controller.has_homework());
     assert_eq!(other.handed_in(), []);
     other.finish(TERMS, 0);
-    assert_eq!(controller.handed_in()[0].answers, [Some(0)]);
+    assert_eq!(browser.come_back().handed_in()[0].answers, [Some(0)]);
 }
 
 #[test]
 fn progress_without_an_answer_can_be_deleted() {
     let browser = Browser::default();
-    browser.open(Display::Page).open_lesson(TERMS, 1);
-    let mut controller = browser.open(Display::Page);
+    browser.come_back().open_lesson(TERMS, 1);
+    let mut controller = browser.come_back();
     assert!(controller.open_panel().can_delete);
     controller.edit(HandInCommand::Confirm(true));
     assert!(!controller.edit(HandInCommand::Delete).can_delete);
-    assert_eq!(browser.open(Display::Page).lessons.progress.latest(), None);
+    assert_eq!(browser.come_back().homework.progress.latest(), None);
 }
 
 #[test]
 fn a_lesson_stays_done_when_the_store_has_merged_two_lines_about_it() {
     let browser = Browser::default();
     browser.set("raftbank-lessons", "terms 1 4\nterms 0 4 done");
-    assert_eq!(browser.open(Display::Page).lessons.progress.to_text(), "terms 1 4 done\n");
+    assert_eq!(browser.come_back().homework.progress.to_text(), "terms 1 4 done\n");
 }

@@ -3,8 +3,9 @@
 use crate::features::compare::steps::STEPS;
 use crate::features::lesson::page::LessonPage;
 use crate::features::narrator::Narration;
-use crate::features::sidebar::{AnswerState, FooterButton, Suggestion};
+use crate::features::sidebar::{AnswerState, FooterButton, Suggestion, Title};
 use crate::model::command::{Command, CompareCommand, LessonCommand, SearchCommand, Travel};
+use crate::model::hand_in::WorkbookCommand;
 use crate::model::tamper::TamperCommand;
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
 
@@ -67,6 +68,17 @@ impl View {
     fn read_sidebar(&mut self, page: &PageModel) {
         match &page.sidebar {
             Sidebar::Panel(_) => self.offer("Close", Command::Show(None)),
+            Sidebar::WhoseWork(question) => {
+                for choice in &question.choices {
+                    let command = WorkbookCommand::Continue(choice.id.clone());
+                    self.offer(&choice.label, Command::Workbook(command));
+                }
+                self.offer(
+                    question.begin,
+                    Command::Workbook(WorkbookCommand::Begin(String::new())),
+                );
+                self.offer_exit(&question.title);
+            }
             Sidebar::Branches(_) => self.offer("Close", Command::Travel(Travel::Compare(None))),
             Sidebar::Tamper(panel) => {
                 for (label, command) in &panel.buttons {
@@ -107,7 +119,7 @@ impl View {
         self.has_tracker = page.narration.has_tracker();
         let (title, _, footer) = page.narration.frame();
         self.offer_all(&footer.ways);
-        self.offer_all(page.marking.iter().flat_map(|marking| &marking.choice));
+        self.offer_all(page.marking.iter().flat_map(|marking| &marking.choices));
         let suggestions: &[Suggestion] = match &*page.narration {
             Narration::Notice(notice) => &notice.suggestions,
             Narration::Receipt(_) => &[],
@@ -133,6 +145,10 @@ impl View {
         for suggestion in suggestions {
             self.offer(&suggestion.name, suggestion.command.clone());
         }
+        self.offer_exit(title);
+    }
+
+    fn offer_exit(&mut self, title: &Title) {
         if let Some(exit) = title.exit.clone() {
             self.offer(if exit == Command::Return { "Leave" } else { "Close" }, exit);
         }

@@ -72,12 +72,12 @@ fn press_key(controller: &mut Controller, key: &str) {
 }
 
 #[test]
-fn an_options_letter_chooses_it_once() {
-    for (key, option) in [("a", 0), ("b", 1), ("c", 2), ("C", 2)] {
+fn an_options_number_chooses_it_once() {
+    for (key, option) in [("1", 0), ("2", 1), ("3", 2)] {
         let mut controller = question();
         press_key(&mut controller, key);
         controller.watch();
-        for later in ["a", "b", "c"] {
+        for later in ["1", "2", "3"] {
             press_key(&mut controller, later);
         }
         assert_eq!(controller.player().chosen(), Some(option));
@@ -87,11 +87,14 @@ fn an_options_letter_chooses_it_once() {
 
 #[test]
 fn no_other_key_takes_a_question_away() {
-    let presenting =
-        ["a", "b", "c", " ", "k", "ArrowRight", "ArrowLeft", "PageDown", "PageUp", "Escape"];
+    let presenting = ["1", " ", "k", "ArrowRight", "ArrowLeft", "PageDown", "PageUp", "Escape"];
     let mut controller = question();
     let (slide, turn) = (controller.step(), controller.simulation().world().turn());
-    let keys = GROUPS.iter().flat_map(|group| group.rows).flat_map(|row| row.keys).chain(&["d"]);
+    let keys = GROUPS
+        .iter()
+        .flat_map(|group| group.rows)
+        .flat_map(|row| row.keys)
+        .chain(&["b", ".", "0", "4"]);
     for key in keys.filter(|key| !presenting.contains(key)) {
         press_key(&mut controller, key);
         controller.frame(50.0);

@@ -111,13 +111,24 @@ impl Tab {
         }
     }
 
+    pub(super) fn visit_again(&mut self) {
+        self.controller = self.load_page();
+        self.controller.skip_to_first_election();
+        self.drive();
+    }
+
+    fn load_page(&self) -> Controller {
+        Controller::new(self.site.open(), Display::Page, Box::new(self.browser.clone()))
+    }
+
     pub(super) fn reload(&mut self) {
         let note = self.controller.attacks_note().unwrap_or_default();
+        let turn = self.controller.turn_note().unwrap_or_default();
         let saved = self.controller.saved_screen();
         let lesson = self.controller.saved_lesson_name().unwrap_or_default();
-        self.controller =
-            Controller::new(self.site.open(), Display::Page, Box::new(self.browser.clone()));
+        self.controller = self.load_page();
         self.controller.restore_attacks(&note);
+        self.controller.resume_turn(&turn);
         self.controller.skip_to_first_election();
         match saved {
             Some(SavedScreen::Run(run)) => self.import(&run, Origin::File),
@@ -127,8 +138,8 @@ impl Tab {
             Some(SavedScreen::Tour(text, step, run)) => {
                 self.controller.resume_tour(&text, step, &run)
             }
-            Some(SavedScreen::Lesson(text, step, revision)) => {
-                self.controller.reopen_lesson(lesson, &text, revision, step)
+            Some(SavedScreen::Lesson(text, step, revision, moves)) => {
+                self.controller.reopen_lesson(lesson, &text, revision, step, moves)
             }
             Some(SavedScreen::Sandbox) => self.controller.report_lost_sandbox(),
             None => {}

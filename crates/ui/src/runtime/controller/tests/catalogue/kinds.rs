@@ -6,7 +6,8 @@ use raftbank_bank::base::Map;
 use std::path::Path;
 
 /// The modules below `features` that word the headline, the tracker, the cards, the captions, the
-/// servers' balances, the attacks, the alarms, the offers and the risk of a browser crash.
+/// servers' balances, the attacks, the alarms, the offers, the risk of a browser crash and the
+/// question whose work this is.
 const MODULES: &[&str] = &[
     "../model/queries/loss_text.rs",
     "attacks/attack.rs",
@@ -25,6 +26,7 @@ const MODULES: &[&str] = &[
     "clients/line.rs",
     "diagram/bank.rs",
     "diagram/roles.rs",
+    "hand_in/whose.rs",
     "sidebar/actions.rs",
     "sidebar/lie.rs",
     "sidebar/violation.rs",

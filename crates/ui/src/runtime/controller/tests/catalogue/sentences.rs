@@ -48,6 +48,18 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
             lines.push(format!("ending: {}", ending.headline.join(" ")));
             lines.extend(ending.rows.iter().map(attack).chain(ending.note.clone()));
         }
+        Sidebar::WhoseWork(question) => {
+            lines.push(format!(
+                "question: {} {} [{}]",
+                question.headline, question.explanation, question.begin
+            ));
+            lines.extend(
+                question
+                    .choices
+                    .iter()
+                    .map(|choice| format!("offer: {}", with_note(&choice.label, &choice.details))),
+            );
+        }
         _ => lines.push("(another panel covers the sidebar)".to_owned()),
     }
     if let Some(panel) = &page.attacks {

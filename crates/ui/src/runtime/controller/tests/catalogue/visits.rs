@@ -3,11 +3,14 @@
 use super::super::browser::act;
 use super::super::tab::{Tab, signed};
 use crate::features::banks::Durability;
+use crate::features::hand_in::workbook::Record;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, Travel};
+use crate::model::hand_in::HandInCommand;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
+use raftbank_engine::scenario::{Homework, library};
 use raftbank_sim::sim::Config;
 
 /// The virtual time between two looks at the page, in milliseconds.
@@ -89,6 +92,7 @@ pub(super) const VISITS: &[Visit] = &[
     visit(3, "the journal stalls; pay"),
     visit(3, "the journal fails; pay"),
     visit(3, "open a challenge"),
+    visit(3, "open lesson who_may_lead; press Answer 1; visit again; open lesson terms; press Begin my own; name the workbook Ben; visit again; open lesson terms; restore a link of Ben"),
     visit(1, "crash $L; pay as often as possible"),
 ];
 
@@ -150,6 +154,18 @@ pub(super) fn make(tab: &mut Tab, text: &str, inspect: &mut dyn FnMut(&Tab)) {
         ["the", "journal", "stalls"] => tab.browser.durability.set(Durability::Stalled),
         ["the", "journal", "fails"] => tab.browser.durability.set(Durability::NoJournal),
         ["open", "a", "challenge"] => tab.send(Command::Scenario(CHALLENGE.into())),
+        ["open", "lesson", name] => {
+            tab.browser.unix_seconds.set(tab.browser.unix_seconds.get() + 300);
+            tab.send(Command::Lesson(library::find(name).unwrap().name));
+        }
+        ["visit", "again"] => tab.visit_again(),
+        ["name", "the", "workbook", name] => tab.controller.workbook_store().set_name(name),
+        ["restore", "a", "link", "of", name] => {
+            let lessons = vec![Record::blank(tab.controller.player()).work];
+            tab.send(Command::HandIn(HandInCommand::Restore(
+                Homework::new(name, lessons).to_json(),
+            )));
+        }
         ["pay", "as", "often", ..] => {
             while tab.view().actions[0].command.is_some() {
                 tab.press("Pay Bob");

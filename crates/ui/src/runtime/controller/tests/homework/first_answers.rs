@@ -35,7 +35,7 @@ fn a_skipped_question_stays_skipped_and_says_so() {
     controller.press(LessonCommand::GiveUp);
     controller.press(LessonCommand::Back);
     controller.press(LessonCommand::Answer(0));
-    assert!(standing(&mut controller).starts_with("This question was skipped before"));
+    assert!(standing(&mut controller).starts_with("You skipped this question"));
     assert_eq!(controller.open_panel().rows[0].1, "0 of 1 answered, 1 skipped");
 }
 
@@ -65,7 +65,7 @@ fn a_frame_warns_before_the_first_answer_and_offers_a_tab() {
 fn lessons_with_the_same_questions_share_no_answer_and_an_old_one_goes_to_the_first() {
     let browser = Browser::default();
     browser.set("raftbank-answers", &format!("{} 0 0\n", prepared(OWN).questions_fingerprint()));
-    let mut controller = browser.open(Display::Page);
+    let mut controller = browser.come_back();
     let shifted = OWN.replace("My\t", "A ").replace("step", "step \"Wait.\"\nstep");
     for text in [OWN, &OWN.replace("My\t", "Your "), &shifted] {
         controller.begin_scenario(text, 0);
@@ -95,48 +95,5 @@ fn the_right_answers_that_a_release_stored_are_right_in_every_lesson() {
     let browser = Browser::default();
     browser.set("raftbank-answers", &answers);
     browser.set("raftbank-lessons", &progress);
-    assert_eq!(browser.open(Display::Page).handed_in(), expected);
-}
-
-#[test]
-fn the_next_student_learns_whose_answer_counts_and_can_start_afresh() {
-    let browser = Browser::default();
-    let mut ada = browser.open(Display::Page);
-    ada.finish(TERMS, 1);
-    ada.handed_in();
-
-    let mut ben = browser.open(Display::Page);
-    ben.open_lesson(TERMS, QUESTION);
-    ben.press(LessonCommand::Answer(0));
-    let marking = ben.page().marking.unwrap();
-    assert_eq!(
-        marking.standing,
-        "An earlier answer counts: “S3, from term\u{a0}2”. This browser has the work of “Ada”."
-    );
-    ben.send(marking.choice.unwrap().command);
-    let form = ben.hand_in_form().unwrap();
-    assert!(form.is_confirming && form.deletion_question().contains("of “Ada”"));
-    ben.edit(HandInCommand::Delete);
-    ben.finish(TERMS, 0);
-    assert_eq!(ben.handed_in()[0].answers, [Some(0)]);
-}
-
-#[test]
-fn a_name_that_is_typed_over_another_says_whose_answers_the_link_holds() {
-    let browser = Browser::default();
-    let mut ada = browser.open(Display::Page);
-    ada.finish(TERMS, 1);
-    ada.open_panel();
-    for typed in ["A", "Ada"] {
-        assert_eq!(ada.edit(HandInCommand::Name(typed.to_owned())).replaced_name_notice(), None);
-    }
-
-    let mut ben = browser.open(Display::Page);
-    ben.open_panel();
-    for (typed, is_other) in [("ada ", false), ("", true), ("B", true), ("Ben", true)] {
-        let notice = ben.edit(HandInCommand::Name(typed.to_owned())).replaced_name_notice();
-        assert_eq!(notice.is_some_and(|notice| notice.contains("“Ada”")), is_other, "{typed}");
-    }
-    ben.send(Command::Show(None));
-    assert!(ben.open_panel().replaced_name_notice().is_some());
+    assert_eq!(browser.come_back().handed_in(), expected);
 }

@@ -65,6 +65,7 @@ fn a_stored_solution_is_handed_in_with_the_revision_that_it_has() {
         let mut controller = Browser::default().open(Display::Page);
         let line = format!("{CHALLENGE}\te3b0c442\t\t{}\n", solution.to_json());
         controller.platform.storage_set(FINISHED, &line);
+        controller.continue_last_work();
         assert_eq!(controller.handed_in()[0].solution, Some(solution));
     }
 }
@@ -74,10 +75,11 @@ fn first_answers_keep_their_revision_when_the_challenge_is_solved_on_another() {
     let id = Scenario::parse(OWN).unwrap().fingerprint();
     let questions = prepared(OWN).questions_fingerprint();
     for (field, expected) in [("\t4", 4), ("", 5)] {
-        let mut controller = opened(OWN, Start::At(1));
-        let store = controller.platform.work();
+        let store = Browser::default();
         store.set(FINISHED, &format!("{id}\t{questions}\t0\tunsolved\tMine\t{OWN:?}{field}\n"));
         store.set("raftbank-answers", &format!("{questions} 0 1\n"));
+        let mut controller = store.come_back();
+        controller.begin_scenario(OWN, 1);
         controller.win_by("crash S1");
         let work = controller.handed_in().remove(0);
         assert_eq!((work.revision(), work.answers), (Revision(expected), vec![Some(1)]));

@@ -15,19 +15,24 @@ use raftbank_bank::bank::{RequestId, Verdict};
 use raftbank_bank::base::{Index, Map, Rule};
 use raftbank_bank::client::Status;
 use raftbank_engine::scenario::{
-    AnswerKey, LessonSource, Mark, Scenario, library, prepare_lesson_exactly,
+    AnswerKey, LessonSource, LessonWork, Mark, Scenario, library, prepare_lesson_exactly,
 };
 use raftbank_sim::sim::{Action, ActionKind, Stamped};
 
 type Checked = Result<(), String>;
+
+/// The mark of each first answer, by the texts of its lesson and its question.
+type Marks = Map<(String, String), Mark>;
 
 /// The visitor's own record of the visit.
 #[derive(Default)]
 pub(super) struct Memory {
     /// The payments that each saved bank has confirmed, with their blocks.
     confirmed: Map<BankId, Map<RequestId, Index>>,
-    /// The mark that each first answer has earned, by the texts of its lesson and its question.
-    marks: Map<(String, String), Mark>,
+    /// The marks that each student has earned, by the id of their workbook.
+    marks: Map<String, Marks>,
+    /// The last press's answer. Its workbook may not have existed before it.
+    answer: Option<((String, String), Mark)>,
     has_tampered: bool,
 }
 
@@ -37,7 +42,9 @@ impl Memory {
             Command::Tamper(TamperCommand::Write) => self.has_tampered = true,
             Command::Story(LessonCommand::Answer(chosen)) => self.note_answer(tab, Some(*chosen)),
             Command::Story(LessonCommand::GiveUp) => self.note_answer(tab, None),
-            Command::HandIn(HandInCommand::Delete) => self.marks.clear(),
+            Command::HandIn(HandInCommand::Delete) => {
+                _ = self.marks.remove(tab.controller.homework.open.as_str())
+            }
             _ => {}
         }
     }
@@ -45,9 +52,16 @@ impl Memory {
     fn note_answer(&mut self, tab: &Tab, chosen: Option<usize>) {
         let player = tab.controller.player();
         let question = player.step().unwrap().question.as_ref().unwrap();
-        self.marks
-            .entry((player.text.to_string(), question.text.clone()))
-            .or_insert(question.mark(chosen));
+        self.answer =
+            Some(((player.text.to_string(), question.text.clone()), question.mark(chosen)));
+    }
+
+    /// Gives the last press's answer to the student whose workbook is open after it.
+    pub(super) fn note_owner(&mut self, tab: &Tab) {
+        if let Some((question, mark)) = self.answer.take() {
+            let owner = tab.controller.homework.open.as_str().to_owned();
+            self.marks.entry(owner).or_default().entry(question).or_insert(mark);
+        }
     }
 
     pub(super) fn note_payments(&mut self, tab: &Tab) {
@@ -153,10 +167,27 @@ pub(super) fn stored(tab: &Tab, memory: &Memory) -> Checked {
     Ok(())
 }
 
-/// Hands in from a new tab, and checks that the link's marks are exactly those that were earned.
+/// Hands in each workbook from a new tab, and checks that the marks are exactly those that were earned.
 pub(super) fn marks(tab: &Tab, memory: &Memory) -> Checked {
+    let mut reader = tab.browser.open(Display::Page);
+    let owners: Vec<_> = reader.workbooks().with_work().map(|store| store.id).collect();
     let mut graded = Map::new();
-    for work in tab.browser.open(Display::Page).handed_in() {
+    for owner in owners {
+        reader.begin_turn(owner.clone());
+        let marks = grade(reader.handed_in())?;
+        graded.extend((!marks.is_empty()).then(|| (owner.as_str().to_owned(), marks)));
+    }
+    if graded != memory.marks {
+        let [graded, earned] = [&graded, &memory.marks]
+            .map(|all| Vec::from_iter(all.values().map(|marks| Vec::from_iter(marks.values()))));
+        return Err(format!("the marks are {graded:?}, and not {earned:?}"));
+    }
+    Ok(())
+}
+
+fn grade(lessons: Vec<LessonWork>) -> Result<Marks, String> {
+    let mut graded = Marks::new();
+    for work in lessons {
         let text = match &work.lesson {
             LessonSource::Course(name) => library::find(name).unwrap().text(),
             LessonSource::Text(text) => text,
@@ -168,11 +199,7 @@ pub(super) fn marks(tab: &Tab, memory: &Memory) -> Checked {
             graded.extend(answer.map(|_| ((text.to_owned(), question.text.clone()), mark)));
         }
     }
-    if graded != memory.marks {
-        let [graded, earned] = [&graded, &memory.marks].map(|marks| Vec::from_iter(marks.values()));
-        return Err(format!("the marks are {graded:?}, and not {earned:?}"));
-    }
-    Ok(())
+    Ok(graded)
 }
 
 fn has_untolerated_fault(actions: &[Stamped]) -> bool {

@@ -14,8 +14,7 @@ use crate::model::queries::actions::remedy;
 use crate::model::queries::leader_id;
 use crate::model::selection::Panel;
 use crate::model::tamper::{TamperCommand, Tampering};
-use crate::platform::address::Display;
-use crate::runtime::controller::Sidebar;
+use crate::runtime::controller::{OpenPanel, Sidebar};
 use raftbank_bank::base::{Index, ServerId, Time};
 use raftbank_engine::scenario::Homework;
 use raftbank_engine::scenario::library::TOUR;
@@ -53,9 +52,12 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("a skipped question", &[QUESTION], &[Press("Skip, and"), Settle, Press("Back"), Press("Answer 0")]),
     flow("two lessons with one question", &[], &[Do("open a lesson", |_| with_crash("S3")), Press("Answer 0"), Do("open its variant", |_| with_crash("S2 S3")), Press("Answer 1")]),
     flow("restoring a link", &[QUESTION, Press("Answer 1")], &[Do("restore", own_link), Press("Close"), Press("Back"), Press("Answer 0")]),
-    flow("merging a link", ANSWERED, &[OTHER_LINK, Do("merge", |tab| reply(tab, HandInCommand::Accept(true))), Press("Close")]),
-    flow("starting afresh", ANSWERED, &[Do("ask", |_| Some(Command::All(vec![Command::Show(Some(Panel::HandIn)), Command::HandIn(HandInCommand::Confirm(true))]))), Press("Close")]),
-    flow("using only a link", ANSWERED, &[OTHER_LINK, Do("use only the link", |tab| reply(tab, HandInCommand::Confirm(true))), Do("delete", |tab| reply(tab, HandInCommand::Delete))]),
+    flow("merging a link", ANSWERED, &[OTHER_LINK, Press("Merge with"), Press("Close")]),
+    flow("keeping a link apart", ANSWERED, &[OTHER_LINK, Press("Keep them apart"), Press("Close"), Press("Answer 0")]),
+    flow("the same student again", ANSWERED, &[NewVisit, QUESTION, Press("Continue"), Press("Answer 0")]),
+    flow("the next student", ANSWERED, &[NewVisit, QUESTION, Press("Begin my own"), Press("Answer 0")]),
+    flow("changing places", ANSWERED, &[Press("Another student"), Press("Begin my own"), Press("Answer 0"), Press("Another student"), Press("Continue")]),
+    flow("deleting the work", ANSWERED, &[Do("ask", |_| Some(Command::All(vec![Command::Show(Some(Panel::HandIn)), Command::HandIn(HandInCommand::Confirm(true))]))), Do("delete", delete), Press("Close"), Press("Answer 0")]),
     flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
     flow("a repair", &[Settle, PAY, Settle, Wait(1), TAMPER, FORGE, Press("Write to disk"), Press("Restart")], &[Press("Repair"), Wait(2), Wait(10), Press("Done")]),
@@ -171,17 +173,16 @@ fn with_crash(servers: &str) -> Option<Command> {
 }
 
 fn own_link(tab: &Tab) -> Option<Command> {
-    let lessons = tab.browser.open(Display::Page).handed_in();
+    let lessons = tab.browser.come_back().handed_in();
     Some(Command::HandIn(HandInCommand::Restore(Homework::new("Ada", lessons).to_json())))
 }
 
-/// Answers the question about a link, if the panel shows it.
-fn reply(tab: &Tab, command: HandInCommand) -> Option<Command> {
-    let state = &tab.controller.screen.state;
-    let form = state.hand_in.as_ref().filter(|_| state.look.panel == Some(Panel::HandIn))?;
-    let is_offered =
-        form.offered.is_some() && form.is_confirming == (command == HandInCommand::Delete);
-    is_offered.then_some(Command::HandIn(command))
+/// Confirms the deletion of the student's work, if the panel asks for that.
+fn delete(tab: &Tab) -> Option<Command> {
+    let Sidebar::Panel(OpenPanel::HandIn(form)) = tab.controller.page().sidebar else {
+        return None;
+    };
+    form.is_confirming.then_some(Command::HandIn(HandInCommand::Delete))
 }
 
 fn edit(tab: &Tab, field: Field, text: &str) -> Option<Command> {

@@ -22,6 +22,8 @@ pub(super) enum Move {
     Wait(u32),
     Settle,
     Reload,
+    /// Closes the tab, and opens another.
+    NewVisit,
     /// Lets the page learn that there is a newer version of it.
     NewVersion,
 }
@@ -35,6 +37,7 @@ impl fmt::Display for Move {
             Self::Again => f.write_str("press again"),
             Self::Wait(_) | Self::Settle => f.write_str("wait"),
             Self::Reload => f.write_str("reload"),
+            Self::NewVisit => f.write_str("a new visit"),
             Self::NewVersion => f.write_str("a new version"),
         }
     }
@@ -115,6 +118,7 @@ impl Visitor {
             Move::Wait(ticks) => self.tab.wait(ticks),
             Move::Settle => self.tab.settle(),
             Move::Reload => self.tab.reload(),
+            Move::NewVisit => self.tab.visit_again(),
             Move::NewVersion => self.tab.send(Command::OfferNewVersion),
         }
         Some(())
@@ -124,6 +128,7 @@ impl Visitor {
         let before = self.tab.view();
         self.memory.note_press(&self.tab, &command);
         self.tab.send(command.clone());
+        self.memory.note_owner(&self.tab);
         if !self.is_rehearsing {
             let after = self.tab.view();
             self.faults.extend(checks::response(&self.tab, &command, &before, &after).err());
