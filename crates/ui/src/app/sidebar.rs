@@ -141,7 +141,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         Sidebar::Ending(_) => Html::default(),
         Sidebar::Narration => html! {
             <>
-                <NarrationView narration={narration.clone()} marking={page.marking.clone()} {send}>
+                <NarrationView narration={narration.clone()} marking={page.marking.clone()} other_student={page.other_student.clone()} is_narrow={page.is_narrow} {send}>
                     if narration.has_tracker() { { tracker(page, send) } }
                 </NarrationView>
                 if page.display == Display::Embed && narration.step().is_none() {

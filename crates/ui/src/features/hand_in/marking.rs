@@ -1,10 +1,9 @@
-//! The line in a lesson that says which answer counts, whose it is, and whether it is saved.
+//! The line in a lesson that says which answer counts, and whether it is saved.
 
-use super::other_student;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::{ButtonStyle, FooterButton, Marking};
 use crate::model::command::{Command, LessonCommand};
-use crate::model::hand_in::{Delivery, WorkbookCommand};
+use crate::model::hand_in::Delivery;
 use crate::text::typeset::typeset;
 use raftbank_engine::scenario::FirstAnswer;
 
@@ -38,12 +37,10 @@ impl Keeping {
 }
 
 /// Words the line for a step with a question, a challenge or the summary. `first` is the answer
-/// that counts, `owner` the name of the student if they have a workbook, and `is_reminding` says
-/// that they have tried to go on without an answer.
+/// that counts, and `is_reminding` says that the student has tried to go on without one.
 pub(crate) fn line(
     player: &LessonPlayer,
     first: Option<FirstAnswer>,
-    owner: Option<&str>,
     keeping: Keeping,
     is_reminding: bool,
 ) -> Option<Marking> {
@@ -70,19 +67,14 @@ pub(crate) fn line(
     };
 
     let link = |name: &str, command| FooterButton::new(name, ButtonStyle::Link, command);
-    let skip = link("Skip, and get no mark", Command::Story(LessonCommand::GiveUp));
-    let can_count = question.is_some() || !player.is_done();
-    let change = owner
-        .filter(|_| can_count)
-        .map(|name| link(&other_student(name), Command::Workbook(WorkbookCommand::Ask)));
     let marking = Marking {
         standing: standing.to_owned(),
         is_reminder: is_open && is_reminding,
-        choices: is_open.then_some(skip).into_iter().chain(change).collect(),
+        skip: is_open.then(|| link("Skip, and get no mark", Command::Story(LessonCommand::GiveUp))),
         warning: keeping.warning(),
         remedy: keeping
             .is_frame()
             .then(|| link("Use a tab of its own", Command::Deliver(Delivery::OwnTab))),
     };
-    (!standing.is_empty() || !marking.choices.is_empty() || !is_saved).then_some(marking)
+    (!standing.is_empty() || !is_saved).then_some(marking)
 }

@@ -26,11 +26,6 @@ use workbook::Record;
 pub(crate) const LAST_ROUND_ONLY: &str = "Only its last round can be graded: choose the last rule \
     under “Switch off a rule”, and lose a payment within 10\u{a0}s on the bank’s clock.";
 
-/// Labels the button for a student who finds somebody else's workbook open.
-pub(crate) fn other_student(owner: &str) -> String {
-    if owner.is_empty() { "Another student?".to_owned() } else { format!("Not {owner}?") }
-}
-
 impl HandInForm {
     pub(crate) fn close(&self) -> Command {
         if self.is_from_learn { Command::Learn } else { Command::Show(None) }

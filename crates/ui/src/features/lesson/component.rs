@@ -107,11 +107,11 @@ fn moves(list: Option<&MoveList>) -> Html {
     }
 }
 
-fn marking_line(marking: &Marking, send: &Callback<Command>) -> Html {
+pub(crate) fn marking_line(marking: &Marking, send: &Callback<Command>) -> Html {
     html! {
         <p class="marking">
             <span aria-live="polite" class={classes!(marking.is_reminder.then_some("is-warning"))}>{ &marking.standing }</span>
-            <>{ for marking.choices.iter().map(|choice| html! { <>{ " " }{ footer_button(choice, send) }</> }) }</>
+            if let Some(skip) = &marking.skip { { " " }{ footer_button(skip, send) } }
             if let Some(warning) = marking.warning {
                 { " " }<span class="is-warning">{ warning }</span>{ " " }
                 if let Some(remedy) = &marking.remedy { { footer_button(remedy, send) } }

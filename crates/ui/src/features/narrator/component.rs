@@ -7,6 +7,7 @@ use crate::features::sidebar::component::{
     self, explanation, led_in, proof, rule_switch, suggestions, way_out,
 };
 use crate::model::command::Command;
+use crate::model::hand_in::WorkbookCommand;
 use crate::platform::browser;
 use crate::widgets::press::press;
 use std::rc::Rc;
@@ -22,6 +23,11 @@ pub(crate) struct Props {
     pub narration: Rc<Narration>,
     #[prop_or_default]
     pub marking: Option<Marking>,
+    /// The label of the button that leads to another student's workbook.
+    #[prop_or_default]
+    pub other_student: Option<String>,
+    #[prop_or_default]
+    pub is_narrow: bool,
     /// The tracker, which goes below the text.
     #[prop_or_default]
     pub children: Html,
@@ -30,7 +36,8 @@ pub(crate) struct Props {
 
 /// A narration. Every kind has its footer in the same place, so that a button there keeps the focus.
 #[component]
-pub(crate) fn NarrationView(Props { narration, marking, children, send }: &Props) -> Html {
+pub(crate) fn NarrationView(props: &Props) -> Html {
+    let Props { narration, marking, other_student, is_narrow, children, send } = props;
     // In a low window, what follows an answer is below the options, out of view. The next step
     // begins at the top again.
     let is_explained = narration.step().is_some_and(|step| step.explanation.is_some());
@@ -53,17 +60,27 @@ pub(crate) fn NarrationView(Props { narration, marking, children, send }: &Props
         }
     });
     let (title, headline, footer) = narration.frame();
+    let other_student = other_student.iter().map(|label| html! {
+        <button type="button" class="why owner" onclick={press(send, Command::Workbook(WorkbookCommand::Ask))}>{ label }</button>
+    });
+    // On a phone, only the footer is sure to be in view, and an open question's line must be.
+    let (in_footer, in_body) = match marking {
+        Some(marking) if *is_narrow && marking.skip.is_some() => {
+            (lesson::marking_line(marking, send), None)
+        }
+        _ => (Html::default(), marking.as_ref()),
+    };
     html! {
         <>
-            { component::title(title, send) }
+            { component::title_with(title, other_student.collect(), send) }
             if let Narration::Bank(bank) = &**narration {
                 { headline_with_why(headline, &bank.why, bank.news.as_deref(), send) }
             } else {
                 { component::pointing_headline(headline, narration.step().and_then(|step| step.tour.pointer.as_ref())) }
             }
-            { body(narration, marking.as_ref(), send) }
+            { body(narration, in_body, send) }
             { children.clone() }
-            { component::footer(footer, send) }
+            { component::footer_with(footer, in_footer, send) }
         </>
     }
 }

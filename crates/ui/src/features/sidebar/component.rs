@@ -74,6 +74,11 @@ pub(crate) fn way_out(suggestion: Option<&Suggestion>, send: &Callback<Command>)
 
 /// Renders the title line in its tone, with the button that leaves or closes it.
 pub(crate) fn title(title: &Title, send: &Callback<Command>) -> Html {
+    title_with(title, Html::default(), send)
+}
+
+/// Renders the title line, with something before its button.
+pub(crate) fn title_with(title: &Title, extra: Html, send: &Callback<Command>) -> Html {
     let name = html! { <b>{ &title.text }</b> };
     let (class, name) = match title.tone {
         Tone::Plain => ("overline plain", html! { &title.text }),
@@ -87,6 +92,7 @@ pub(crate) fn title(title: &Title, send: &Callback<Command>) -> Html {
     html! {
         <p {class}>
             { name }
+            { extra }
             if let Some(command) = &title.exit {
                 if matches!(command, Command::Return) {
                     <button type="button" class="out" onclick={press(send, command.clone())}>{ "Leave" }</button>
@@ -165,11 +171,17 @@ fn words(text: &str) -> Html {
 }
 
 pub(crate) fn footer(footer: &Footer, send: &Callback<Command>) -> Html {
+    footer_with(footer, Html::default(), send)
+}
+
+/// Renders the footer, with something at its start.
+pub(crate) fn footer_with(footer: &Footer, extra: Html, send: &Callback<Command>) -> Html {
     if footer.is_empty() {
         return Html::default();
     }
     html! {
         <div class="footer">
+            { extra }
             if let Some((done, of)) = footer.steps {
                 { steps(done, of) }
             } else if !footer.says.is_empty() {

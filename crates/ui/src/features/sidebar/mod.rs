@@ -107,8 +107,8 @@ pub struct Marking {
     pub(crate) standing: String,
     /// Whether that sentence is the reason why a press was refused.
     pub(crate) is_reminder: bool,
-    /// The ways to skip an open question, and to change to another student's workbook.
-    pub(crate) choices: Vec<FooterButton>,
+    /// The way past an open question.
+    pub(crate) skip: Option<FooterButton>,
     /// The reason why answers may get lost.
     pub(crate) warning: Option<&'static str>,
     pub(crate) remedy: Option<FooterButton>,

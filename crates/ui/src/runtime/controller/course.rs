@@ -71,6 +71,8 @@ impl Controller {
     ) {
         let origin = revision.map_or(TextOrigin::SharedUnnamed, TextOrigin::Shared);
         let entry = library::find(name).filter(|entry| text.contains(entry.title));
+        // Whoever has yet to say who they are may not be the student who made the moves.
+        let moves = moves.filter(|_| self.homework.turn != Turn::Undecided);
         let start = moves.map_or(Start::At(step), |moves| Start::InAttempt(step, moves));
         self.open_scenario(text, origin, entry.map(Source::Course), start);
     }

@@ -2,7 +2,6 @@
 
 use super::turn::Turn;
 use super::{Controller, Effect};
-use crate::features::hand_in::other_student;
 use crate::features::hand_in::restoring::LinkedWork;
 use crate::features::hand_in::store::WorkbookStore;
 use crate::features::hand_in::workbook::{Record, Workbook};
@@ -150,7 +149,7 @@ impl Controller {
         form.is_in_frame = self.keeping().is_frame();
         form.is_confirming &= form.can_delete;
         let has_any_work = self.workbooks().with_work().next().is_some();
-        form.other_student = self.owner().filter(|_| has_any_work).map(other_student);
+        form.other_student = self.other_student().filter(|_| has_any_work);
 
         // A link is never shown for other contents than the panel's.
         if json != form.json {

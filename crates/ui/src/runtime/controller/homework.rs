@@ -216,17 +216,19 @@ impl Controller {
         }
     }
 
-    /// Returns the name on the open workbook, if there is one that another student could leave.
-    pub(super) fn owner(&self) -> Option<&str> {
-        let has_workbook = self.homework.turn != Turn::First && self.keeping() != Keeping::Embed;
-        has_workbook.then_some(&self.homework.name)
+    /// Labels the button that leads to another student's workbook, if this one has an owner.
+    pub(super) fn other_student(&self) -> Option<String> {
+        let has_owner = self.homework.turn != Turn::First && self.keeping() != Keeping::Embed;
+        has_owner.then(|| match self.homework.name.as_str() {
+            "" => "Another student?".to_owned(),
+            name => format!("Not {name}?"),
+        })
     }
 
     pub(super) fn marking(&self) -> Option<Marking> {
         marking::line(
             self.homework_player()?,
             self.first_answer(),
-            self.owner(),
             self.keeping(),
             self.homework.is_reminding,
         )

@@ -51,6 +51,8 @@ pub(crate) struct PageModel {
     pub settings: Rc<SettingsSummary>,
     pub narration: Rc<Narration>,
     pub marking: Option<Marking>,
+    /// The label of the button in a lesson that leads to another student's workbook.
+    pub other_student: Option<String>,
     /// The number of members, which are the servers that get the chain.
     pub members: usize,
     pub rules_off: usize,
@@ -144,6 +146,10 @@ impl Controller {
             attacks: None,
             actions: None,
             marking: self.marking().filter(|_| narration.is_lesson()),
+            other_student: self
+                .homework_player()
+                .filter(|_| narration.is_lesson())
+                .and_then(|_| self.other_student()),
             narration,
             timeline: Rc::new(self.timeline()),
             comparison: Comparison::of(self.branches()).map(Rc::new),

@@ -72,6 +72,11 @@ impl SidebarStyle {
             ("has-alarm", tone == Some(Tone::Alarm)),
             ("has-success", tone == Some(Tone::Done)),
             ("has-question", step.is_some_and(|step| step.question.is_some())),
+            (
+                "awaits-answer",
+                step.is_some()
+                    && page.marking.as_ref().is_some_and(|marking| marking.skip.is_some()),
+            ),
             ("has-steps", step.is_some_and(|step| step.footer.steps.is_some())),
             ("has-counters", narration.is_some_and(has_counters)),
             ("has-offer", narration.is_some_and(has_offer)),

@@ -4,7 +4,6 @@
 use super::{Controller, PageModel};
 use crate::features::diagram::PageContext;
 use crate::features::diagram::controls::Controls;
-use crate::features::hand_in::other_student;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
 use crate::features::lesson::step_view::{Gestures, names_mining, names_prev_log, serial_numbers};
@@ -99,7 +98,7 @@ impl Controller {
             has_homework: self.homework.progress.has_finished_homework()
                 || !self.homework.workbook.records().is_empty(),
             can_delete: self.has_something_to_delete(),
-            other_student: self.owner().map(other_student),
+            other_student: self.other_student(),
             can_edit_lesson: self.lesson().is_some() && !self.withholds_key(),
         })
     }

@@ -119,7 +119,10 @@ impl View {
         self.has_tracker = page.narration.has_tracker();
         let (title, _, footer) = page.narration.frame();
         self.offer_all(&footer.ways);
-        self.offer_all(page.marking.iter().flat_map(|marking| &marking.choices));
+        self.offer_all(page.marking.iter().flat_map(|marking| &marking.skip));
+        if let Some(label) = &page.other_student {
+            self.offer(label, Command::Workbook(WorkbookCommand::Ask));
+        }
         let suggestions: &[Suggestion] = match &*page.narration {
             Narration::Notice(notice) => &notice.suggestions,
             Narration::Receipt(_) => &[],
