@@ -23,7 +23,7 @@ pub(crate) async fn three_students_take_turns_in_one_browser(page: &Page) {
     let ada = hand_in_from_learn(page, "Ada").await;
 
     page.go_afresh(&format!("{address}#lesson=terms&step=3")).await;
-    sidebar.button("Continue as Ada").appears().await;
+    sidebar.named("Continue as Ada").appears().await;
     page.assert_accessible("html", "the page asks whose work it is").await;
     begin_as("Ben").await;
     sidebar.button(RIGHT).click().await;
@@ -44,7 +44,7 @@ pub(crate) async fn three_students_take_turns_in_one_browser(page: &Page) {
 
     page.go_afresh(address).await;
     page.open_from_learn("Hand in your answers").await;
-    sidebar.button("Continue as Ada").click().await;
+    sidebar.named("Continue as Ada").click().await;
     let link = page.text_field("Link");
     page.wait_until("Ada's link is as it was", async || link.value().await == ada).await;
 
@@ -83,7 +83,7 @@ pub(crate) async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     answer_terms(page, bobs_laptop, RIGHT).await;
     page.go(&from_phone.replace(bobs_phone, bobs_laptop)).await;
     sidebar.button("Restore my work").click().await;
-    sidebar.button("Merge with the unnamed work").click().await;
+    sidebar.named("Merge with the unnamed work").click().await;
     sidebar.shows("Your link is merged").await;
     let bob = hand_in_from_learn(page, "").await;
 

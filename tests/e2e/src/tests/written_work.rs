@@ -98,7 +98,7 @@ pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(pag
     page.run("localStorage.setItem('raftbank/format', '99')", vec![]).await;
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
     page.open_from_learn("Delete your progress").await;
-    page.sidebar().button(CONTINUE).click().await;
+    page.sidebar().named(CONTINUE).click().await;
     wait_for_focus(page, "hand-in-headline").await;
     page.sidebar().button("Delete them").click().await;
     page.alert().shows("Nothing was deleted").await;
@@ -115,7 +115,7 @@ pub(crate) async fn work_is_saved_and_deleted_while_local_storage_is_full(page: 
 
     page.go_afresh(page.address()).await;
     open_hand_in(page).await;
-    page.sidebar().button(CONTINUE).click().await;
+    page.sidebar().named(CONTINUE).click().await;
     page.button("Delete these answers").click().await;
     page.button("Delete them").click().await;
     page.sidebar().shows("There is nothing to hand in").await;
@@ -178,7 +178,7 @@ async fn write_work(page: &Page) {
 
 async fn assert_work_is_kept(page: &Page) {
     page.go_afresh(&format!("{}#lesson=terms&step=3", page.address())).await;
-    page.sidebar().button(CONTINUE).click().await;
+    page.sidebar().named(CONTINUE).click().await;
     page.sidebar().shows(&format!("Your first answer counts: “{WRONG}”")).await;
     open_editor(page).await;
     assert!(page.text_field("Text of the lesson").value().await.contains(OWN_WORDS));

@@ -308,7 +308,7 @@ async fn expect_progress(page: &Page) {
 /// be in it.
 async fn hand_in(page: &Page) -> String {
     page.region("Learn").named("Hand in your answers").click().await;
-    page.sidebar().button("Continue as Zoë O’Neil").click().await;
+    page.sidebar().named("Continue as Zoë O’Neil").click().await;
     page.sidebar().shows("It holds 2 lessons and 1 challenge.").await;
     assert_eq!(page.text_field("Your name").value().await, "Zoë O’Neil");
     let lessons = page.sidebar().list("In the link");
@@ -426,7 +426,7 @@ async fn expect_written_work(page: &Page, release: &str, earlier_exercise: &str)
 
     // A new link has the released answers, with their times and their revisions.
     page.open_from_learn("Hand in your answers").await;
-    page.sidebar().button("Continue as").click().await;
+    page.sidebar().named("Continue as").click().await;
     page.sidebar().shows("It holds 5 lessons and 2 challenges.").await;
     let unpack = async |link: &str| page.run(UNPACK_HOMEWORK, vec![link.trim().into()]).await;
     let link = homework_link(page).await;
@@ -491,7 +491,7 @@ pub(crate) async fn the_profile_of_0_8_keeps_its_banks_its_attacks_and_its_homew
     assert_eq!(listed(page, "name").await, json!(["Everything “Zürich”", "Guided"]));
 
     page.open_from_learn("Hand in your answers").await;
-    page.sidebar().button("Continue as").click().await;
+    page.sidebar().named("Continue as").click().await;
     let unpack = async |link: &str| page.run(UNPACK_HOMEWORK, vec![link.trim().into()]).await;
     let link = homework_link(page).await;
     assert_eq!(unpack(&link).await, unpack(&sample("homework.link")).await);
