@@ -14,6 +14,9 @@ interface WorkHistory {
 type StoredWorkVersion = { key: string; text: string; time: number } & Partial<WorkHistory>;
 type WorkVersion = Required<StoredWorkVersion>;
 
+/** The log viewer's files, and the user's words and patterns as JSON. */
+type OwnLogs = { files: File[]; wording: string };
+
 interface Window {
   /** Whether another tab holds the bank. */
   raftbankIsElsewhere: Promise<boolean>;
@@ -68,9 +71,12 @@ interface Window {
     load(): Promise<object | null>;
   };
   raftbankOwnLog: {
-    /** The files that the address names, or else those that were kept. It rejects with a sentence. */
-    first(): Promise<{ files: File[]; wording: string; isNew: boolean } | undefined>;
-    write(files: File[], wording: string): Promise<unknown>;
+    /** The files of `--open`, or else those that were kept. It rejects with a sentence. */
+    first(): Promise<OwnLogs | undefined>;
+    /** Whether any of the files came from `--open`. */
+    areFetched(files: File[]): boolean;
+    /** Keeps the files for `first`: in memory if they `areFetched`, and otherwise in IndexedDB. */
+    write(files: File[], wording: string): Promise<void>;
     /** Starts a worker, and returns what ends it. `hear` gets progress, then a reply or a sentence. */
     analyze(module: WebAssembly.Module, files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
   };

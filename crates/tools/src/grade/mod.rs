@@ -2,15 +2,16 @@
 //! `raftbank grade`.
 //!
 //! `raftbank-grade` reads and grades the links. This module keeps what the teacher has added, as a
-//! list of [`Source`]s, and draws the results. Only the sources are stored: after a reload they are
-//! graded again.
+//! list of [`Source`]s, and draws the results.
 //!
 //! # Caveats
 //!
-//! - The list lasts as long as the tab, so that no class stays behind on a shared computer.
+//! - A class is other people's data, so it stays in memory, and a reload drops it. Even
+//!   `sessionStorage` is written to disk, and comes back when somebody restores the browser's tabs.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+mod legacy;
 mod source;
 mod status;
 #[cfg(test)]
@@ -40,14 +41,6 @@ pub(crate) struct Gradebook {
 pub(crate) struct AlreadyAdded;
 
 impl Gradebook {
-    /// Restores what [`Self::store`] wrote. Anything else gives an empty list.
-    pub(crate) fn from_json(json: &str) -> Self {
-        let sources = serde_json::from_str(json).unwrap_or_default();
-        let mut gradebook = Self { sources, ..Self::default() };
-        gradebook.grade_again();
-        gradebook
-    }
-
     /// Grades the one link with which the page was opened.
     pub(crate) fn of_link(link: &str) -> Self {
         let mut gradebook = Self::default();
@@ -71,15 +64,7 @@ impl Gradebook {
         if self.sources.contains(&source) {
             return Err(AlreadyAdded);
         }
-
-        // A file that is added again fills the gap that a full storage has left.
-        let gap = Source::not_stored(&source.name);
-        if let Some(known) = self.sources.iter_mut().find(|known| **known == gap) {
-            *known = source;
-            self.grade_again();
-        } else {
-            self.add(source);
-        }
+        self.add(source);
         Ok(())
     }
 
@@ -119,31 +104,6 @@ impl Gradebook {
     fn grade_again(&mut self) {
         self.class = Class::default();
         self.sources.iter().for_each(|source| source.add_to(&mut self.class));
-    }
-
-    /// Passes the sources to `write`, which returns whether there was room for them. Returns whether
-    /// all of them were stored.
-    pub(crate) fn store(&self, mut write: impl FnMut(&str) -> bool) -> bool {
-        let mut write = |sources: &[Source]| {
-            write(&serde_json::to_string(sources).expect("a source has no map"))
-        };
-        if write(&self.sources) {
-            return true;
-        }
-
-        // Leave out the largest sources until the rest fit. Each leaves a row behind, so that the
-        // table after a reload cannot pass for the whole class.
-        let mut kept = self.sources.clone();
-        let mut largest_first: Vec<usize> = (0..kept.len()).collect();
-        largest_first.sort_by_key(|position| std::cmp::Reverse(kept[*position].size()));
-        for position in largest_first {
-            kept[position] = Source::not_stored(&kept[position].name);
-            if write(&kept) {
-                return false;
-            }
-        }
-        write(&[]);
-        false
     }
 
     /// Returns the file that *Download CSV* saves.

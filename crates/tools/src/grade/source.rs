@@ -1,27 +1,22 @@
-//! One file, folder or paste of links, as the page stores it.
+//! One file, folder or paste of links.
 
 use raftbank_grade::{Class, TextFile, hides_work, unpack};
-use serde::{Deserialize, Serialize};
-use std::rc::Rc;
 
 const NOT_READ: &str = "the browser could not read it";
-const NOT_STORED: &str = "the browser had no room to keep it over a reload. Add it again";
 
 /// A file, a folder or a paste.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Source {
     pub name: String,
-    content: Content,
+    pub content: Content,
     /// A sentence on the file's encoding, if that was guessed.
-    note: Option<String>,
+    pub note: Option<String>,
 }
 
-/// The names are those under which release 0.5.0 stored a `Result`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Content {
-    #[serde(rename = "Ok")]
-    Text(Rc<str>),
-    #[serde(rename = "Err")]
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Content {
+    Text(String),
+    /// The reason why there is no text.
     Unreadable(String),
     /// The files of a folder or a ZIP file.
     Files(Vec<Source>),
@@ -33,11 +28,9 @@ impl Source {
         let Some(bytes) = bytes else { return Self::unreadable(name, NOT_READ) };
         let files =
             unpack(name, bytes).into_iter().map(|TextFile { path, text, note, .. }| match text {
-                Ok(text) => Self {
-                    name: path,
-                    content: Content::Text(text.into()),
-                    note: note.map(str::to_owned),
-                },
+                Ok(text) => {
+                    Self { name: path, content: Content::Text(text), note: note.map(str::to_owned) }
+                }
                 Err(why) => Self::unreadable(&path, &why.to_string()),
             });
         Self::of_files(name, files.collect())
@@ -56,11 +49,6 @@ impl Source {
     pub(super) fn of_paste(name: String, text: &str, html: &str) -> Option<Self> {
         let text = if hides_work(html, text) { html } else { text };
         (!text.trim().is_empty()).then(|| Self::of_file(&name, Some(text.as_bytes())))
-    }
-
-    /// Returns the stand-in for a source that did not fit into the storage.
-    pub(super) fn not_stored(name: &str) -> Self {
-        Self::unreadable(name, NOT_STORED)
     }
 
     pub(super) fn unreadable(name: &str, why: &str) -> Self {

@@ -1,8 +1,6 @@
 //! Tests of the list of sources and of the headlines. `raftbank-grade` tests the grading itself.
 
 use super::*;
-use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 use raftbank_grade::{Row, State};
 
 /// Alice's two right answers to the lesson `who_may_lead`.
@@ -22,21 +20,8 @@ fn names(gradebook: &mut Gradebook) -> Vec<String> {
     graded(gradebook).into_iter().map(|row| row.name).collect()
 }
 
-/// Returns the list after a reload, in a storage with room for `room` bytes.
-fn reloaded(gradebook: &Gradebook, room: usize) -> (Gradebook, bool) {
-    let mut stored = String::new();
-    let is_whole = gradebook.store(|json| {
-        let fits = json.len() <= room;
-        if fits {
-            json.clone_into(&mut stored);
-        }
-        fits
-    });
-    (Gradebook::from_json(&stored), is_whole)
-}
-
 #[test]
-fn pastes_and_files_add_up_and_survive_a_reload() {
+fn pastes_and_files_add_up() {
     let mut gradebook = Gradebook::default();
     gradebook.add_paste(ALICE, "");
     gradebook.add_paste(" \n", "<br>");
@@ -46,14 +31,10 @@ fn pastes_and_files_add_up_and_survive_a_reload() {
         gradebook.add_file(Source::of_file("bob.txt", Some(BOB.as_bytes()))),
         Err(AlreadyAdded)
     );
+    assert_eq!(status::of_class(&gradebook.class.rows()), "Grading 3 links…");
     let rows = graded(&mut gradebook);
     assert_eq!(status::of_class(&rows), "2 submissions are graded. 1 cannot be read.");
     assert_eq!(gradebook.csv().strip_prefix('\u{feff}'), Some(&*gradebook.class.csv()));
-
-    let (mut after, is_whole) = reloaded(&gradebook, usize::MAX);
-    assert!(is_whole);
-    assert_eq!(status::of_class(&after.class.rows()), "Grading 3 links…");
-    assert_eq!(graded(&mut after), rows);
 }
 
 #[test]
@@ -93,13 +74,12 @@ fn a_link_behind_a_redirect_is_found_beside_a_plain_one() {
 
 #[test]
 fn a_class_of_release_0_5_0_opens_and_takes_a_folder_with_a_copy() {
-    let mut gradebook = Gradebook::from_json(&format!(
-        r#"[{{"name":"a","content":{{"Ok":"{BOB}"}},"note":null}}]"#
-    ));
+    let mut gradebook =
+        legacy::class(&format!(r#"[{{"name":"a","content":{{"Ok":"{BOB}"}},"note":null}}]"#));
     let files = ["week/Alice/text", "week/Cy/text"]
         .map(|path| Source::of_file(path, Some(ALICE.as_bytes())));
     gradebook.add_file(Source::of_files("week", files.into())).unwrap();
-    let rows = graded(&mut reloaded(&gradebook, usize::MAX).0);
+    let rows = graded(&mut gradebook);
     assert_eq!(rows[0].name, "Bob");
     assert_eq!(rows[2].notes, ["same link as week/Alice/text:1"]);
 }
@@ -113,19 +93,19 @@ fn copied_cells_keep_their_columns() {
 }
 
 #[test]
-fn a_full_storage_leaves_a_row_for_what_it_lost() {
-    let mut gradebook = Gradebook::default();
-    let long = format!("{BOB}{}", "\n".repeat(2_000));
-    gradebook.add_file(Source::of_file("long.txt", Some(long.as_bytes()))).unwrap();
-    gradebook.add_paste(ALICE, "");
+fn a_stored_class_keeps_its_folders_and_its_unreadable_files_or_says_that_it_is_damaged() {
+    let json = format!(
+        r#"[{{"name":"week","note":null,"content":{{"Files":[
+            {{"name":"week/a","content":{{"Ok":"{ALICE}"}},"note":"guessed"}},
+            {{"name":"week/b","content":{{"Err":"it is empty"}},"note":null}}]}}}}]"#
+    );
+    let mut gradebook = legacy::class(&json);
+    assert_eq!(gradebook.sources[0].first_note().unwrap(), "week/a: guessed");
+    let rows = graded(&mut gradebook);
+    assert_eq!(status::of_class(&rows), "1 submission is graded. 1 cannot be read.");
 
-    let (mut after, is_whole) = reloaded(&gradebook, 1_000);
-    assert!(!is_whole);
-    let rows = graded(&mut after);
-    assert!(rows[0].summary().contains("Add it again"), "{rows:?}");
-    assert_eq!(rows[1].name, "Alice");
-    after.add_file(Source::of_file("long.txt", Some(long.as_bytes()))).unwrap();
-    assert_eq!(names(&mut after), ["Bob", "Alice"]);
+    let rows = graded(&mut legacy::class(&json[..40]));
+    assert!(rows[0].summary().contains("damaged"), "{rows:?}");
 }
 
 #[test]
@@ -149,18 +129,4 @@ fn a_cut_link_gets_its_reason() {
     let (headline, why) = status::of_student(&rows[0]);
     assert_eq!(headline, "This link cannot be read.");
     assert!(why.contains("cut"), "{why}");
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
-
-    #[test]
-    fn any_paste_is_stored_as_it_was_read(
-        text in "(#homework=|2\\.|[aé \n>]){0,8}",
-        html in "(href=|#homework=|&work=|2\\.|[aé\"'<>]){0,12}",
-    ) {
-        let mut gradebook = Gradebook::default();
-        gradebook.add_paste(&text, &html);
-        prop_assert_eq!(reloaded(&gradebook, usize::MAX).0.sources, gradebook.sources);
-    }
 }

@@ -77,7 +77,7 @@ struct Reading {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reason {
     Opened,
-    /// The files of the last visit were found in the browser's storage.
+    /// The viewer has started with files that are kept already.
     Restored,
     /// The user has changed a word or a pattern.
     Reworded,
@@ -122,7 +122,7 @@ impl LogViewer {
         }
     }
 
-    /// Shows the worker's result, and stores the files for the next visit. After a failure, the log
+    /// Shows the worker's result, and keeps the files for the next opening. After a failure, the log
     /// that was open stays open.
     fn finish(&mut self, result: Result<Box<Analysis>, Failure>) {
         let Some(Reading { input, reason, .. }) = self.reading.take() else { return };
@@ -151,7 +151,7 @@ impl LogViewer {
         }
     }
 
-    /// Stores the files and the wording for the next visit, and shows a notice if that fails.
+    /// Keeps the files and the wording for the next opening, and shows a notice if that fails.
     fn keep(&self) {
         let (input, send) = (self.input.clone(), self.send.clone());
         spawn_local(async move {
@@ -190,8 +190,7 @@ impl Component for LogViewer {
             // The user opened files before the stored ones had loaded.
             Message::Initial(_) if !self.input.files.is_empty() || self.reading.is_some() => {}
             Message::Initial(Initial::Nothing) => {}
-            Message::Initial(Initial::Stored(input)) => self.read(input, Reason::Restored),
-            Message::Initial(Initial::Fetched(input)) => self.read(input, Reason::Opened),
+            Message::Initial(Initial::Found(input)) => self.read(input, Reason::Restored),
             Message::Initial(Initial::Failed(why)) => self.notice = Some(why),
             Message::Pick { adds } => {
                 let open = self.send.reform(if adds { Message::Add } else { Message::Open });
@@ -330,7 +329,7 @@ impl Component for LogViewer {
                     if let Some(reading) = self.reading.as_ref().filter(is_slow) {
                         { start::progress(reading, link) }
                     } else if let Some(sidebar) = sidebar {
-                        <Report sidebar={sidebar.clone()} send={&self.send} />
+                        <Report sidebar={sidebar.clone()} is_fetched={self.input.is_fetched()} send={&self.send} />
                     } else {
                         { start::welcome(self, context) }
                     }

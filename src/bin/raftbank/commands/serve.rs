@@ -48,6 +48,7 @@ fn serve_logs(port: u16, files: Vec<(String, Vec<u8>)>) -> Result<Infallible, Bo
     let server = Server::start(Site::memory(page.chain(logs)), listener)?;
     let address = format!("{}?logs={token}#own-raft", server.address());
     outln!("The logs are at {address} (Ctrl-C stops the server).");
+    outln!("The browser stores no copy, so a reload works only while this program runs.");
     open_browser(&address);
     wait()
 }

@@ -52,8 +52,7 @@ pub(crate) async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     page.drop_file(&export).await;
     sidebar.shows("3 submissions are graded.").await;
 
-    // The class survives a reload, a student's own link, and a visit to the bank.
-    page.reload().await;
+    // The class survives a student's own link, and a visit to the bank.
     class.button("<b>Bob</b>").click().await;
     class.list("Lessons").shows("0 of 1 right").await;
     page.go(&format!("{}#{}", page.address(), zoe.split_once('#').unwrap().1)).await;
@@ -119,7 +118,6 @@ pub(crate) async fn grading_reports_a_cut_link_and_missing_lessons(page: &Page) 
     page.find("table", "Class").shows("2 of 2 right").await;
 
     sidebar.button("Clear").click().await;
-    page.reload().await;
     sidebar.shows("Paste the links that your students sent").await;
 }
 

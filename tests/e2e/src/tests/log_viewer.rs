@@ -128,8 +128,8 @@ pub(crate) async fn a_pattern_parses_unrecognized_lines(page: &Page) {
     sidebar.shows("both led term 7").await;
 }
 
-/// The files of `raftbank check --open` are fetched once and never cached. The log worker is cached
-/// on first use, so the log opens again offline.
+/// The files of `raftbank check --open` are fetched and never cached. The log worker is cached on
+/// first use, so a dropped log opens offline.
 pub(crate) async fn logs_are_taken_from_the_command_line(page: &Page) {
     let copy = copy_built_page();
     let folder = copy.path().join("logs/c0de");
@@ -169,10 +169,11 @@ pub(crate) async fn logs_are_taken_from_the_command_line(page: &Page) {
     wait_until_tools_are_cached(page, 1).await;
     assert_eq!(count_cached(page, "/logs/").await, 0);
 
-    wait_until_stored(page, 2).await;
     drop(server);
     page.reload().await;
-    page.sidebar().shows("both led term 3").await;
+    page.alert().shows("has ended").await;
+    drop_files(page, &[("own.log", "1 LEAD S1 term=4\n2 LEAD S2 term=4\n")]).await;
+    page.sidebar().shows("both led term 4").await;
     // Discard the errors about the missing token and the stopped server, which are expected.
     page.console_errors().await;
 
@@ -185,7 +186,21 @@ pub(crate) async fn logs_are_taken_from_the_command_line(page: &Page) {
         let program = Program::start(program, &arguments).expect("it starts");
         page.go(&program.address).await;
         page.sidebar().shows("both led term 3").await;
+        page.reload().await;
+        page.sidebar().shows("both led term 3").await;
     }
+}
+
+/// WebKit sometimes leaves a request to IndexedDB unanswered. The test shortens the wait for it.
+pub(crate) async fn a_storage_that_does_not_answer_is_reported(page: &Page) {
+    let stall = "const [open, later] = [indexedDB.open.bind(indexedDB), setTimeout];
+        indexedDB.open = (name) => (name === 'raftbank-own-log' ? {} : open(name));
+        window.setTimeout = (run, ms, reason) =>
+          later(run, reason === 'IndexedDB does not answer' ? 2000 : ms, reason);";
+    page.region("Cluster").appears().await;
+    page.run(stall, vec![]).await;
+    open_log_viewer(page).await;
+    page.sidebar().shows("The browser’s storage does not answer.").await;
 }
 
 /// The log viewer draws a failure found by `raftbank test`: a recorded stale read from an isolated
@@ -222,7 +237,7 @@ async fn open_log_viewer(page: &Page) {
 }
 
 /// Drops files on the page, compressing those whose name ends in `.gz`.
-async fn drop_files(page: &Page, files: &[(&str, &str)]) {
+pub(crate) async fn drop_files(page: &Page, files: &[(&str, &str)]) {
     let script = "return (async () => {
           const dataTransfer = new DataTransfer();
           for (const [name, text] of arguments[0]) {

@@ -21,6 +21,7 @@ mod first_minute;
 mod high_speed;
 mod homework;
 mod hosting;
+mod in_memory;
 mod input;
 mod lab;
 mod layout;
@@ -204,6 +205,9 @@ pub(crate) const TESTS: &[Test] = tests![
     log_viewer::a_tests_failure_is_drawn,
     log_viewer::a_pattern_parses_unrecognized_lines,
     log_viewer::logs_are_taken_from_the_command_line,
+    log_viewer::a_storage_that_does_not_answer_is_reported,
+    in_memory::fetched_logs_are_in_no_storage,
+    in_memory::a_class_is_in_no_storage,
     change::a_suggested_change_is_predicted_and_then_broken,
     change::an_edit_is_searched_survives_a_reload_and_is_a_link [Firefox, WebKit],
     change::a_search_for_a_change_can_be_cancelled_and_never_says_safe,

@@ -20,7 +20,8 @@ pub(super) fn field(field: &NodeRef, is_empty: bool, link: &Scope<GradePage>) ->
     let placeholder = if is_empty { " " } else { "Paste more links, or drop files" };
     html! {
         <div class="grade-input">
-            <textarea ref={field} aria-label="Links to grade" spellcheck="false" autocapitalize="off"
+            // Without `autocomplete`, the browser would store the text to restore the tab.
+            <textarea ref={field} aria-label="Links to grade" autocomplete="off" spellcheck="false" autocapitalize="off"
                 {placeholder} onchange={link.callback(|_| Message::Submit)} />
             <button class="button go" onclick={link.callback(|_| Message::Submit)}>{ "Grade" }</button>
             if is_empty {

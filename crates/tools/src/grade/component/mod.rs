@@ -3,6 +3,7 @@
 
 mod files;
 mod input;
+mod memory;
 mod questions;
 mod sidebar;
 mod table;
@@ -17,16 +18,12 @@ use raftbank_text::{list, plural};
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::address::{self, GRADE};
 use raftbank_ui::platform::browser;
-use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
-
-/// The `sessionStorage` key of the class's sources.
-const STORAGE_KEY: &str = "raftbank-class";
 
 const ADD_FOLDER: &str =
     "If another student sent the same, add the folder or the ZIP file instead.";
@@ -41,11 +38,6 @@ const STEPS_AT_ONCE: u64 = 500;
 const REDRAW_INTERVAL_MS: f64 = 250.0;
 /// The number of rows that are drawn at first, and that *Show more* adds.
 const ROWS_AT_ONCE: usize = 500;
-
-thread_local! {
-    /// The class while the page shows something else. It is whole even if the storage is full.
-    static PUT_ASIDE: Cell<Option<Gradebook>> = const { Cell::new(None) };
-}
 
 #[wasm_bindgen]
 extern "C" {
@@ -68,7 +60,6 @@ pub(crate) struct GradePage {
     lessons: Lessons,
     /// The timer that starts the next slice of grading.
     next_slice: Option<Timeout>,
-    is_stored: bool,
     notice: Option<String>,
     rows_shown: usize,
     field: NodeRef,
@@ -145,11 +136,10 @@ impl GradePage {
         self.student.as_mut().unwrap_or(&mut self.class)
     }
 
-    /// Changes the class's sources, stores them, and shows the class.
+    /// Changes the class's sources, and shows the class.
     fn edit(&mut self, link: &Scope<Self>, change: impl FnOnce(&mut Gradebook)) {
         self.notice = None;
         change(&mut self.class);
-        self.is_stored = store(&self.class);
         if self.student.is_some() {
             // The page follows the address, and passes the new fragment back.
             let _ = browser::window().location().set_hash(GRADE);
@@ -223,13 +213,10 @@ impl Component for GradePage {
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
-        let class = PUT_ASIDE.take().unwrap_or_else(|| {
-            Gradebook::from_json(&browser::tab_storage_get(STORAGE_KEY).unwrap_or_default())
-        });
+        let class = memory::take();
         let student = student(&context.props().fragment);
         let mut page = Self {
             results: Results::of(student.as_ref().unwrap_or(&class)),
-            is_stored: store(&class),
             class,
             student,
             lessons: Lessons::Idle,
@@ -315,8 +302,14 @@ impl Component for GradePage {
         true
     }
 
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if self.student.is_none() {
+            memory::hold(&self.class);
+        }
+    }
+
     fn destroy(&mut self, _: &Context<Self>) {
-        PUT_ASIDE.set(Some(std::mem::take(&mut self.class)));
+        memory::put_aside(std::mem::take(&mut self.class));
     }
 
     fn view(&self, context: &Context<Self>) -> Html {
@@ -345,15 +338,6 @@ impl Component for GradePage {
 fn student(fragment: &str) -> Option<Gradebook> {
     let has_work = Fragment::new(fragment).pairs().any(|pair| address::is_homework(pair.text));
     has_work.then(|| Gradebook::of_link(&crate::root::link_to(fragment)))
-}
-
-/// Stores the class for a reload, and returns whether all of it fitted.
-fn store(class: &Gradebook) -> bool {
-    if class.sources.is_empty() {
-        browser::tab_storage_remove(STORAGE_KEY);
-        return true;
-    }
-    class.store(|json| browser::tab_storage_set(STORAGE_KEY, json))
 }
 
 async fn fetch(wanted: Vec<&'static Entry>) -> Option<Vec<(&'static Entry, Option<String>)>> {

@@ -21,8 +21,8 @@ const WHY_LESSONS: &str =
     "Grading plays each lesson again. Check the connection. What you have added is kept.";
 const PASTE_THE_MAIL: &str = "If it came by mail, press “Grade a class” and paste the whole message. \
                               Its wrapped lines are joined there.";
-const NOT_STORED: &str = "The browser has no room to keep all of this over a reload. Download the \
-                          CSV before you leave.";
+const IN_MEMORY: &str = "Nothing is uploaded or stored. A reload drops the class, and so does \
+                         closing this tab.";
 
 pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
     let link = context.link();
@@ -56,7 +56,7 @@ pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
                 { class_actions(page, link) }
             }
             <p class="footer">
-                <span>{ "Nothing is uploaded: this tab grades the links, and keeps them until it is closed." }</span>
+                <span>{ if student.is_some() { "Nothing is uploaded: this tab grades the link." } else { IN_MEMORY } }</span>
                 if !results.rows.is_empty() {
                     <span>{ CAVEAT }</span>
                 }
@@ -92,9 +92,8 @@ fn student_actions(state: &State, context: &Context<GradePage>) -> Html {
 
 fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
     let (class, results) = (&page.class, &page.results);
-    let not_stored = (!page.is_stored).then(|| NOT_STORED.to_owned());
     let notes = class.sources.iter().filter_map(Source::first_note);
-    let notices = page.notice.clone().into_iter().chain(not_stored).chain(notes);
+    let notices = page.notice.clone().into_iter().chain(notes);
     html! {
         <>
             <div class="grade-actions">

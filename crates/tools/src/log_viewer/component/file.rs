@@ -1,5 +1,5 @@
-//! Bindings to `www/js/own_log.js`, which stores the open log files in the browser and runs the
-//! worker that analyses them.
+//! Bindings to `www/js/own_log.js`, which keeps the open log files and runs the worker that
+//! analyses them.
 
 use js_sys::{Array, Function, Promise, Uint8Array};
 use raftbank_log_worker::{Failure, Wording, decode};
@@ -17,6 +17,8 @@ extern "C" {
 
     #[wasm_bindgen(method)]
     fn first(this: &Store) -> Promise;
+    #[wasm_bindgen(method, js_name = areFetched)]
+    fn are_fetched(this: &Store, files: &Array) -> bool;
     #[wasm_bindgen(method)]
     fn write(this: &Store, files: &Array, wording: &str) -> Promise;
     #[wasm_bindgen(method, catch)]
@@ -28,16 +30,13 @@ extern "C" {
         on_message: &JsValue,
     ) -> Result<Function, JsValue>;
 
-    /// The input that `first` resolves to. It `is_new` if it was fetched, and not found in the
-    /// storage.
+    /// The input that `first` resolves to.
     type First;
 
     #[wasm_bindgen(method, getter)]
     fn files(this: &First) -> Array;
     #[wasm_bindgen(method, getter)]
     fn wording(this: &First) -> String;
-    #[wasm_bindgen(method, getter, js_name = isNew)]
-    fn is_new(this: &First) -> bool;
 }
 
 /// The worker's input: the log files and the user's words and patterns.
@@ -50,10 +49,9 @@ pub struct Input {
 /// The input to open when the viewer starts.
 pub enum Initial {
     Nothing,
-    Stored(Input),
-    /// Files served by `raftbank check --open`.
-    Fetched(Input),
-    /// Fetching those files failed with this message.
+    /// The files that `--open` serves, or else those of the last visit.
+    Found(Input),
+    /// A sentence on why they cannot be had.
     Failed(String),
 }
 
@@ -63,15 +61,19 @@ pub(crate) async fn initial() -> Initial {
         Ok(_) => return Initial::Nothing,
         Err(why) => return why.as_string().map_or(Initial::Nothing, Initial::Failed),
     };
-    let input = Input {
+    Initial::Found(Input {
         files: first.files().iter().filter_map(|file| file.dyn_into().ok()).collect(),
         wording: Wording::from_json(&first.wording()).unwrap_or_default(),
-    };
-    if first.is_new() { Initial::Fetched(input) } else { Initial::Stored(input) }
+    })
 }
 
 impl Input {
-    /// Stores this input in the browser, replacing the previous one. Returns false if that fails.
+    /// Whether it has files of `--open`, and so stays in memory.
+    pub(crate) fn is_fetched(&self) -> bool {
+        STORE.with(|store| store.are_fetched(&self.files.iter().collect()))
+    }
+
+    /// Keeps this input in place of the previous one. Returns false if that fails.
     pub(crate) async fn keep(&self) -> bool {
         let (files, wording) = (self.files.iter().collect(), self.wording.to_json());
         JsFuture::from(STORE.with(|store| store.write(&files, &wording))).await.is_ok()

@@ -11,14 +11,19 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+const FETCHED: &str = "These logs are not stored. A reload works only while the program runs.";
+const STORED: &str = "This browser keeps these logs until you close them.";
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub sidebar: Rc<Sidebar>,
+    /// Whether the logs came from `--open`.
+    pub is_fetched: bool,
     pub send: Callback<Message>,
 }
 
 #[component]
-pub(crate) fn Report(Props { sidebar, send }: &Props) -> Html {
+pub(crate) fn Report(Props { sidebar, is_fetched, send }: &Props) -> Html {
     // After user input a `<select>` ignores the `selected` attribute, so set its value directly.
     let list = use_node_ref();
     use_effect_with((list.clone(), sidebar.run), |(list, run)| {
@@ -65,7 +70,7 @@ pub(crate) fn Report(Props { sidebar, send }: &Props) -> Html {
                 <p class="prose">{ &sidebar.coverage }</p>
             </div>
             <p class="footer">
-                <span>{ "Your logs stay in this browser." }</span>
+                <span>{ if *is_fetched { FETCHED } else { STORED } }</span>
                 <button class="button" onclick={send.reform(|_| Message::Pick { adds: true })}>{ "Add a file" }</button>
             </p>
         </>

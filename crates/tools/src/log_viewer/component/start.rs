@@ -26,7 +26,7 @@ pub(crate) fn paste_area(link: &Scope<LogViewer>) -> Html {
     });
     html! {
         <section id="cluster" class="log-input" aria-label="Log">
-            <textarea id="own-log" aria-label="Your log" aria-describedby="own-lines" spellcheck="false" placeholder=" " {onpaste} {onchange} />
+            <textarea id="own-log" aria-label="Your log" aria-describedby="own-lines" autocomplete="off" spellcheck="false" placeholder=" " {onpaste} {onchange} />
             <div id="own-lines">
                 <h2>{ "Paste a log, or drop files here" }</h2>
                 <p>{ "Logs from etcd, Consul, Vault, Nomad, TiKV and Kafka work unchanged, gzipped or not. Your own implementation can print one event per line: time, event, server." }</p>
@@ -55,7 +55,7 @@ pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
             if let Some(shown) = page.snippet {
                 { snippet_view(shown, link) }
             }
-            <p class="footer"><span>{ "Your logs stay in this browser." }</span></p>
+            <p class="footer"><span>{ "Nothing is uploaded. This browser keeps the logs until you close them." }</span></p>
         </>
     }
 }

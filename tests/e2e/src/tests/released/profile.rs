@@ -407,6 +407,11 @@ pub(crate) async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(pa
         page.open_from_learn("Grade homework").await;
         page.find("table", "Class").shows("3 of 7 right").await;
         expect_csv(page, &format!("{release}/grades.page.csv")).await;
+
+        // The class opens once.
+        assert!(crate::tests::in_memory::asks_before_leaving(page).await);
+        let stored = page.run("return sessionStorage.getItem('raftbank-class')", vec![]).await;
+        assert!(stored.is_null(), "{stored}");
     }
 }
 
