@@ -7,7 +7,7 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
-mod drafts;
+pub(crate) mod drafts;
 mod guide;
 mod indent;
 mod lines;

@@ -1,6 +1,7 @@
 //! The lab's editable grid of logs. Each cell holds raw text, which may not be a valid term yet.
 
-use raftbank_lab::{Logs, MAX_ENTRIES, MAX_LOGS, ParseError, TermError, parse_log};
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use raftbank_lab::{Logs, MAX_ENTRIES, MAX_LOGS, ParseError, TermError, parse_log, parse_term};
 use std::rc::Rc;
 
 /// Zero-based row (server) and column (entry).
@@ -23,8 +24,21 @@ impl Cells {
     /// shown.
     pub(super) fn from_code(code: &str) -> Self {
         let row =
-            |words: Vec<&str>| words.into_iter().take(MAX_ENTRIES + 1).map(str::to_owned).collect();
+            |words: Vec<&str>| words.into_iter().take(MAX_ENTRIES + 1).map(unescape).collect();
         Self::new(Logs::split_code(code).into_iter().take(MAX_LOGS + 1).map(row))
+    }
+
+    /// Encodes the cells for a link. For valid logs, this is [`Logs::to_code`].
+    pub(super) fn to_code(&self) -> String {
+        let word =
+            |text: &String| parse_term(text).map_or_else(|_| escape(text), |term| term.to_string());
+        let code = |row: &Vec<String>| match filled(row) {
+            [] => "0".to_owned(),
+            // A single 0 would be read as an empty log.
+            [only] if only == "0" => "_30".to_owned(),
+            entries => entries.iter().map(word).collect::<Vec<_>>().join("."),
+        };
+        self.0.iter().map(code).collect::<Vec<_>>().join("-")
     }
 
     /// Takes the words of pasted logs. An invalid term is kept, so that its cell can be highlighted.
@@ -46,6 +60,15 @@ impl Cells {
         &self.0
     }
 
+    /// Counts the cells, empty ones too.
+    pub(crate) fn count(&self) -> usize {
+        self.0.iter().map(Vec::len).sum()
+    }
+
+    pub(crate) fn filled_count(&self) -> usize {
+        self.0.iter().flatten().filter(|text| !text.is_empty()).count()
+    }
+
     /// Parses the cells as logs, ignoring empty cells at the end of a row.
     pub(crate) fn logs(&self) -> Result<Logs, ParseError> {
         Logs::from_words(&self.0.iter().map(|row| filled(row).to_vec()).collect::<Vec<_>>())
@@ -54,8 +77,7 @@ impl Cells {
     /// Whether a cell is not a valid term, or is beyond the limit. Empty cells at a row's end are
     /// fine.
     pub(crate) fn is_bad(&self, (row, column): Cell) -> bool {
-        let is_term =
-            |text: &String| raftbank_lab::parse_term(text).is_ok() && column < MAX_ENTRIES;
+        let is_term = |text: &String| parse_term(text).is_ok() && column < MAX_ENTRIES;
         filled(&self.0[row]).get(column).is_some_and(|text| !is_term(text))
     }
 
@@ -69,14 +91,14 @@ impl Cells {
             return (row, column);
         }
 
-        // Several words replace this cell by one cell each.
+        // Several words replace this cell by one cell each. They must not push entries off the row,
+        // which ends one cell over the limit.
         let mut words: Vec<String> = parse_log(text).into_iter().map(text_of).collect();
         let ends_with_separator = !words.is_empty() && text.ends_with(is_separator);
-        words.resize(words.len().max(1), String::new());
+        let room = MAX_ENTRIES + 1 - (entries.len() - 1);
+        words.resize(words.len().clamp(1, room), String::new());
         let last = column + words.len() - 1;
         entries.splice(column..=column, words);
-        entries.truncate(MAX_ENTRIES + 1);
-        let last = last.min(entries.len() - 1);
         if ends_with_separator { self.next((row, last)) } else { (row, last) }
     }
 
@@ -111,6 +133,16 @@ impl Cells {
 /// Returns a row without the empty cells at its end.
 fn filled(row: &[String]) -> &[String] {
     &row[..row.iter().rposition(|text| !text.is_empty()).map_or(0, |last| last + 1)]
+}
+
+/// Percent-encodes a cell's text, but with `_` for `%`, because the page decodes a whole address
+/// before it splits it.
+fn escape(text: &str) -> String {
+    utf8_percent_encode(text, NON_ALPHANUMERIC).to_string().replace('%', "_")
+}
+
+fn unescape(word: &str) -> String {
+    percent_decode_str(&word.replace('_', "%")).decode_utf8_lossy().into_owned()
 }
 
 /// Strips the `t` from a term such as `t2`, because the cell displays its own.

@@ -7,7 +7,7 @@ mod table;
 mod votes;
 mod worksheet;
 
-use super::own_logs::OwnLogs;
+use super::own_logs::{OwnLogs, form_draft, form_text};
 use super::{Caret, Cells, Change, Edit, Lab};
 use paste::PasteForm;
 use raftbank_lab::{Logs, Notation, ReadError};
@@ -47,7 +47,7 @@ pub(crate) enum Message {
     Change(Change),
     Edit(Edit),
     Random,
-    /// Opens logs that the student has entered before.
+    /// Opens an exercise or a text that the student has entered before.
     Restore(Rc<str>),
     Delete,
     /// Opens the Paste form or updates its text. `None` closes it.
@@ -70,11 +70,9 @@ impl Component for LabPage {
 
     fn create(context: &Context<Self>) -> Self {
         let lab = Lab::open(&context.props().fragment);
-        let mut own_logs = OwnLogs::default();
-        own_logs.open(lab.fragment());
         Self {
+            own_logs: OwnLogs::new(BrowserStore, &lab).into(),
             lab,
-            own_logs: own_logs.into(),
             typed: RefCell::default(),
             pasted: None,
             copied: None,
@@ -93,9 +91,12 @@ impl Component for LabPage {
         if let Some(position) = sent {
             self.sent.drain(..=position);
         }
-        let is_own = sent.is_some() || self.lab.fragment().as_deref() == Some(fragment);
+        let is_own = sent.is_some() || self.lab.fragment() == **fragment;
         if *fragment != before.fragment && !is_own {
-            *self = Component::create(context);
+            // The drafts stay, because those that the storage has refused are only there.
+            let old = std::mem::replace(self, Component::create(context));
+            self.own_logs = old.own_logs;
+            self.own_logs.get_mut().open(&self.lab);
         }
         true
     }
@@ -108,20 +109,17 @@ impl Component for LabPage {
             Message::Change(change) => self.change(change),
             Message::Edit(edit) => self.edit(edit),
             Message::Random => self.change(load(&Logs::random(browser::random()))),
-            Message::Restore(fragment) => {
-                let lab = Lab::open(&fragment);
-                self.lab.question = lab.question;
-                self.change(Change::Load(Box::new(lab)));
-            }
+            Message::Restore(draft) => self.restore(&draft),
             Message::Delete => {
-                self.own_logs.get_mut().delete();
+                let draft = self.draft();
+                self.own_logs.get_mut().delete(&draft);
                 self.focus = Some("#lab-question");
             }
             Message::Pasting(text) => {
-                let field = if text.is_some() { "#lab-paste" } else { "#lab-paste-button" };
-                self.focus = Some(field);
-                self.caret = None;
-                self.pasted = text.map(PasteForm::of);
+                if let (Some(form), Some(text)) = (&self.pasted, &text) {
+                    self.own_logs.get_mut().edit_form(&form.text, text);
+                }
+                self.show_form(text);
             }
             Message::Paste(text) => self.paste(PasteForm::of(text)),
             Message::SubmitPasted(choice) => {
@@ -141,9 +139,14 @@ impl Component for LabPage {
             }
         }
 
+        // The listeners may have saved later edits already, and those must not be taken back.
+        if self.typed.get_mut().as_ref().is_none_or(|(cells, _)| *cells == self.lab.cells) {
+            self.own_logs.get_mut().change(&self.lab, enters_logs);
+        }
+
         // Keep the address equal to the exercise, so that a reload or a copied link opens it again.
-        if let Some(fragment) = self.lab.fragment().filter(|now| Some(now) != before.as_ref()) {
-            self.own_logs.get_mut().change(fragment.clone(), enters_logs);
+        let fragment = self.lab.fragment();
+        if fragment != before {
             let fragment: Rc<str> = fragment.into();
             self.sent.push(fragment.clone());
             context.props().send.emit(ToolRequest::Exercise(fragment));
@@ -178,8 +181,8 @@ impl Component for LabPage {
                             { form.view(link) }
                         } else {
                             { table::view(&self.lab, link) }
-                            { self.saving(link) }
                         }
+                        { self.saving(link) }
                     </section>
                     <aside class="sidebar" aria-label="Sidebar">
                         { sidebar::view(self, context) }
@@ -206,17 +209,37 @@ impl LabPage {
         self.lab.apply(change);
         if opens_another {
             self.pasted = None;
-            self.own_logs.get_mut().open(self.lab.fragment());
+            self.own_logs.get_mut().open(&self.lab);
         }
+    }
+
+    fn restore(&mut self, draft: &str) {
+        if let Some(text) = form_text(draft) {
+            return self.show_form(Some(text.to_owned()));
+        }
+        let lab = Lab::open(draft);
+        self.lab.question = lab.question;
+        self.change(Change::Load(Box::new(lab)));
+    }
+
+    /// Opens the Paste form with this text, or closes it.
+    fn show_form(&mut self, text: Option<String>) {
+        self.focus = Some(if text.is_some() { "#lab-paste" } else { "#lab-paste-button" });
+        self.caret = None;
+        self.pasted = text.map(PasteForm::of);
+    }
+
+    /// Returns what is on the screen, as it is stored.
+    fn draft(&self) -> String {
+        self.pasted.as_ref().map_or_else(|| self.lab.fragment(), |form| form_draft(&form.text))
     }
 
     fn edit(&mut self, edit: Edit) {
         let mut cells = self.lab.cells.clone();
         self.caret = cells.edit(edit, self.caret);
         self.focus = None;
-        let count = |cells: &Cells| cells.rows().iter().map(Vec::len).sum::<usize>();
         if let Some(caret) = self.caret
-            && count(&cells) < count(&self.lab.cells)
+            && cells.count() < self.lab.cells.count()
         {
             // The next render may remove the focused field, and keys can come before `rendered`
             // moves the focus. So it is moved at once.
@@ -229,7 +252,7 @@ impl LabPage {
         match Lab::paste(&form.text, &form.choices) {
             Ok(lab) => {
                 self.change(Change::Load(Box::new(lab)));
-                self.own_logs.get_mut().keep_shown();
+                self.own_logs.get_mut().keep_pasted(&form.text);
                 self.focus = Some("#lab-question");
             }
             Err(error) => {
@@ -241,16 +264,23 @@ impl LabPage {
     }
 
     fn link(&self) -> String {
-        crate::root::link_to(&self.lab.fragment().unwrap_or_default())
+        crate::root::link_to(&self.lab.fragment())
     }
 
     /// Says whether the logs that the student has entered are saved.
     fn saving(&self, link: &html::Scope<Self>) -> Html {
+        let (own_logs, draft) = (self.own_logs.borrow(), self.draft());
         html! {
-            if self.own_logs.borrow().is_unsaved() {
-                <p class="notice" role="alert">{ "These logs are not saved, because the browser’s storage is full or blocked. Copy their link before you leave." }</p>
-            } else if self.own_logs.borrow().is_shown() && self.lab.logs().is_some() {
-                <p class="lab-key"><span>{ "These logs are saved in this browser. " }<button class="why" onclick={link.callback(|_| Message::Delete)}>{ "Delete them" }</button></span></p>
+            if own_logs.is_unsaved(&draft) {
+                <p class="notice" role="alert">{ "These logs are not saved, because the browser’s storage has no room or is blocked. Copy them or their link before you leave." }</p>
+            } else if own_logs.has(&draft) {
+                <p class="lab-key"><span>
+                    if self.pasted.is_none() && own_logs.has_kept_removed_entries() {
+                        { "“Your earlier logs” has the entries that you removed. " }
+                    }
+                    { "These logs are saved in this browser. " }
+                    <button class="why" onclick={link.callback(|_| Message::Delete)}>{ "Delete them" }</button>
+                </span></p>
             }
         }
     }
@@ -270,8 +300,8 @@ impl LabPage {
                 { figure("Figure 8", Logs::figure_8()) }
                 <button class="button" data-repeats="" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
                 <button id="lab-paste-button" class="button" aria-expanded={is_pasting.to_string()} onclick={paste}>{ "Paste" }</button>
-                if let Some(fragment) = self.own_logs.borrow().previous() {
-                    <button class="button" onclick={link.callback(move |_| Message::Restore(fragment.clone()))}>{ "Your earlier logs" }</button>
+                if let Some(draft) = self.own_logs.borrow().previous(&self.draft()) {
+                    <button class="button" onclick={link.callback(move |_| Message::Restore(draft.clone()))}>{ "Your earlier logs" }</button>
                 }
             </div>
         }
@@ -285,9 +315,7 @@ fn saved_edit(link: &html::Scope<LabPage>, edit: Edit) -> Message {
         let mut typed = page.typed.borrow_mut();
         let (cells, caret) = typed.get_or_insert_with(|| (page.lab.cells.clone(), page.caret));
         *caret = cells.edit(edit.clone(), *caret);
-        if let Some(fragment) = page.lab.fragment_with(cells.clone()) {
-            page.own_logs.borrow_mut().change(fragment, true);
-        }
+        page.own_logs.borrow_mut().change(&page.lab.with_cells(cells.clone()), true);
     }
     Message::Edit(edit)
 }

@@ -8,7 +8,6 @@ mod cells;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 mod edit;
-#[cfg(target_arch = "wasm32")]
 mod own_logs;
 mod quiz;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -114,18 +113,22 @@ impl Lab {
         lab
     }
 
-    /// Returns the URL fragment for this exercise, without the student's answer.
-    pub(crate) fn fragment(&self) -> Option<String> {
-        let quiz = self.quiz.as_ref().ok()?;
-        let (code, question) = (quiz.logs.to_code(), self.question.key());
-        let (layout, givens) = (self.layout.to_link(), quiz.givens.to_link());
-        Some(format!("{}={code}{layout}&ask={question}{givens}", address::LAB))
+    /// Returns the URL fragment for this exercise, without the student's answer. It has every cell,
+    /// whether or not that is a valid term.
+    pub(crate) fn fragment(&self) -> String {
+        let givens = self.quiz.as_ref().map_or(&self.givens, |quiz| &quiz.givens);
+        let (code, question) = (self.cells.to_code(), self.question.key());
+        let (layout, givens) = (self.layout.to_link(), givens.to_link());
+        format!("{}={code}{layout}&ask={question}{givens}", address::LAB)
     }
 
-    /// Returns the fragment that this exercise would have with other cells.
+    /// Returns this exercise as it will be once the student has changed its cells to these.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn fragment_with(&self, cells: Cells) -> Option<String> {
-        Self::new(cells, self.layout.clone(), self.givens.clone(), self.question).fragment()
+    pub(crate) fn with_cells(&self, cells: Cells) -> Self {
+        let mut lab =
+            Self::new(self.cells.clone(), self.layout.clone(), self.givens.clone(), self.question);
+        lab.apply(Change::Logs(cells));
+        lab
     }
 
     /// Applies a user action. One that changes the exercise also clears the student's answer.

@@ -2,7 +2,7 @@
 
 use super::{Change, Lab, Question, Quiz};
 use raftbank_bank::base::{ServerId, Term};
-use raftbank_lab::{Backup, Notation, ReadError};
+use raftbank_lab::{Backup, MAX_ENTRIES, Notation, ReadError};
 
 fn server(number: u8) -> ServerId {
     ServerId::new(number).unwrap()
@@ -43,7 +43,7 @@ fn the_first_mistake_is_explained_and_an_edit_clears_the_answer() {
     cells.type_into(next, "3");
     lab.apply(Change::Logs(cells));
     assert!(lab.explained.is_none() && lab.ticked.is_empty());
-    assert_eq!(lab.fragment().unwrap(), "lab=1.2.4-1.2-1.2-1.3-1.3&ask=election");
+    assert_eq!(lab.fragment(), "lab=1.2.4-1.2-1.2-1.3-1.3&ask=election");
 }
 
 #[test]
@@ -72,11 +72,11 @@ fn a_link_opens_the_same_exercise() {
     lab.apply(Change::Ask(Question::Repair));
     lab.apply(Change::Leader(server(5)));
     lab.apply(Change::Follower(server(2)));
-    let fragment = lab.fragment().unwrap();
+    let fragment = lab.fragment();
     assert_eq!(fragment, "lab=1.2.4-1.2-1.2-1-1.3&ask=repair&leader=S5&follower=S2");
-    assert_eq!(Lab::open(&fragment).fragment().unwrap(), fragment);
+    assert_eq!(Lab::open(&fragment).fragment(), fragment);
     let unelectable = Lab::open("lab=1.2-1.2-1&ask=repair&leader=S3&follower=S9");
-    assert_eq!(unelectable.fragment().unwrap(), "lab=1.2-1.2-1&ask=repair&leader=S1&follower=S3");
+    assert_eq!(unelectable.fragment(), "lab=1.2-1.2-1&ask=repair&leader=S1&follower=S3");
     assert!(quiz(&unelectable).prompt.starts_with("S3 cannot win"));
 }
 
@@ -87,7 +87,7 @@ fn every_question_survives_its_link_with_names_notes_and_unknown_logs() {
         let mut lab = paste(text, question);
         lab.apply(Change::ClusterSize(Some(5)));
         lab.apply(Change::Backup(Backup::Fast));
-        let opened = Lab::open(&lab.fragment().unwrap());
+        let opened = Lab::open(&lab.fragment());
         let shown =
             |lab: &Lab| (quiz(lab).prompt.clone(), quiz(lab).answer.clone(), lab.fragment());
         assert_eq!(shown(&opened), shown(&lab));
@@ -166,10 +166,33 @@ fn bad_input_stays_in_its_cell() {
     for lab in [Lab::open("lab=1.x.2-1"), paste("t1 x t2\n1", Question::Election)] {
         assert_eq!(lab.cells.rows()[0], ["1", "x", "2"]);
         assert_eq!([0, 1, 2].map(|column| lab.cells.is_bad((0, column))), [false, true, false]);
-        assert!(lab.playable().is_none() && lab.fragment().is_none());
+        assert!(lab.playable().is_none());
     }
     assert!(["1 ".repeat(31), "1\n".repeat(10)].iter().all(|text| Lab::paste(text, &[]).is_err()));
     assert!(Lab::open(&format!("lab=1{}", "-1".repeat(99))).quiz.is_err());
+}
+
+#[test]
+fn any_text_in_a_cell_survives_the_address() {
+    for text in ["x", "0", "-", "1.5", "2-3", "a&ask=safe", "%2E", "_2E", "#)", "é李", "1000000"]
+    {
+        let mut lab = Lab::open("lab=1-1.2.3&names=Ann.Bo&down=S2");
+        let mut cells = lab.cells.clone();
+        cells.type_into((0, 0), text);
+        cells.type_into((1, 0), "");
+        cells.type_into((1, 2), text);
+        lab.apply(Change::Logs(cells));
+        let opened = Lab::open(&raftbank_input::repair_fragment(&lab.fragment()));
+        assert_eq!(opened.cells, lab.cells);
+        assert_eq!((opened.layout, opened.givens), (lab.layout, lab.givens));
+    }
+}
+
+#[test]
+fn a_paste_into_a_cell_pushes_no_entry_off_its_row() {
+    let mut cells = Lab::open("lab=1.8.9").cells;
+    cells.type_into((0, 0), &"2 ".repeat(MAX_ENTRIES));
+    assert_eq!(cells.rows()[0][MAX_ENTRIES - 2..], ["2", "8", "9"]);
 }
 
 #[test]

@@ -110,6 +110,50 @@ pub(crate) async fn logs_are_typed(page: &Page) {
     assert!(!sidebar.button("Play it").exists().await);
 }
 
+/// Cells that are not terms survive a reload, and removed entries are one press away.
+pub(crate) async fn removed_entries_and_bad_cells_are_kept(page: &Page) {
+    let logs = page.region("Logs");
+    page.go(&format!("{}#lab=1.1-1.1-1.2", page.address())).await;
+    for (cell, text) in [("S1, index 1", "x.y"), ("S1, index 2", "7"), ("S3, index 2", "8")] {
+        logs.text_field(cell).click().await;
+        page.type_keys(text).await;
+    }
+    let whole = "#lab=x_2Ey.7-1.1-1.8&ask=election";
+    wait_for_fragment(page, whole).await;
+    page.reload().await;
+    page.alert().shows("“x.y” is not a term").await;
+    assert_eq!(logs.text_field("S3, index 2").value().await, "8");
+
+    logs.button("Remove S3").click().await;
+    logs.shows("has the entries that you removed").await;
+    logs.text_field("S1, index 2").click().await;
+    page.type_keys(&Key::Backspace.repeat(2)).await;
+    wait_for_fragment(page, "#lab=x_2Ey-1.1&ask=election").await;
+    page.reload().await;
+    logs.button("Your earlier logs").click().await;
+    wait_for_fragment(page, whole).await;
+}
+
+/// A text that was typed into the Paste form survives an example and a reload, until it is deleted.
+pub(crate) async fn a_text_in_the_paste_form_is_kept(page: &Page) {
+    const TEXT: &str = "Ann: 1 1 2\nBo: 1";
+    let logs = page.region("Logs");
+    page.go(&format!("{}#lab", page.address())).await;
+    logs.button("Paste").click().await;
+    logs.any("textbox").fill(TEXT).await;
+    logs.button("Figure 7").click().await;
+    logs.text_field("S7, index 1").appears().await;
+    page.reload().await;
+    logs.button("Your earlier logs").click().await;
+    logs.button("Use these logs").appears().await;
+    assert_eq!(logs.any("textbox").value().await, TEXT);
+
+    logs.button("Delete them").click().await;
+    logs.button("Cancel").click().await;
+    logs.text_field("S7, index 1").appears().await;
+    assert!(!logs.button("Your earlier logs").exists().await);
+}
+
 /// By touch, on a phone: logs are pasted, and a follower's repair is stepped through message by
 /// message.
 pub(crate) async fn a_repair_is_followed_on_a_phone(page: &Page) {

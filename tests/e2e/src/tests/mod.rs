@@ -174,6 +174,8 @@ pub(crate) const TESTS: &[Test] = tests![
     lose_money::money_is_lost_only_with_a_rule_off,
     lab::an_exercise_is_answered_and_played,
     lab::logs_are_typed,
+    lab::removed_entries_and_bad_cells_are_kept,
+    lab::a_text_in_the_paste_form_is_kept,
     lab::an_exam_question_is_pasted,
     lab::a_repair_is_followed_on_a_phone,
     lab::back_and_forward_stay_on_the_site [Firefox, WebKit],
