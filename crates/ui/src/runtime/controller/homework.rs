@@ -54,7 +54,7 @@ impl Controller {
     }
 
     /// Whether what is done in the open lesson goes into the open workbook.
-    fn is_recording(&self) -> bool {
+    pub(super) fn is_recording(&self) -> bool {
         self.is_own_work()
             && self.homework.turn != Turn::Undecided
             && !self.homework.is_lesson_outdated

@@ -228,14 +228,10 @@ impl Controller {
         match request {
             // The player stays at the end of this run until the next one has loaded.
             PlaybackRequest::From(moment) => {
-                let next = player.clone();
+                // This may have been the lesson's last step.
                 self.save_progress();
-                self.session
-                    .run
-                    .kind
-                    .lesson_mut()
-                    .into_iter()
-                    .for_each(|open| open.clone_from(&before));
+                let Some(player) = self.session.run.kind.lesson_mut() else { return };
+                let next = std::mem::replace(player, before);
                 self.session.run.script.is_waiting = true;
                 self.play(false);
                 return self.load_next_run(next, moment);

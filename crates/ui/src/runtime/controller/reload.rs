@@ -73,7 +73,8 @@ impl Controller {
 
     /// Returns the student's moves in the open challenge, unless they have won it already.
     fn open_moves(&self) -> Option<Moves> {
-        let player = self.homework_player().filter(|player| !player.is_done())?;
+        let player =
+            self.homework_player().filter(|player| !player.is_done() && self.is_recording())?;
         player.progress().filter(|progress| !progress.shows_solution)?;
         let graded = self.branches().get(self.session.run.script.branch?)?;
         let world = graded.history().tip().world();

@@ -77,7 +77,8 @@ impl Controller {
         self.platform.unix_seconds().saturating_sub(last_press_seconds) <= ABSENCE_SECONDS_MAX
     }
 
-    /// Ends what lasts as long as the hand-in panel, and restarts a lesson that shows another student's work.
+    /// Ends what lasts only as long as the hand-in panel, and restarts a lesson that shows another
+    /// student's work.
     pub(super) fn follow_turn(&mut self) {
         let panel = self.screen.state.look.panel;
         if panel != Some(Panel::HandIn) {
@@ -134,7 +135,9 @@ impl Controller {
                 self.end_turn();
                 if self.is_learning() {
                     self.open_hand_in();
-                    self.hand_in_form().into_iter().for_each(|form| form.is_only_asking = true);
+                    if let Some(form) = self.hand_in_form() {
+                        form.is_only_asking = true;
+                    }
                 }
                 return;
             }
