@@ -18,7 +18,7 @@ pub(crate) fn panel(form: &HandInForm, is_narrow: bool, send: &Callback<Command>
     let row =
         |(title, status): &(String, String)| html! { <li>{ title }<span>{ status }</span></li> };
     let (headline, body, list) = if form.is_confirming {
-        ("Delete your work from this browser?", deletion(form, send), "In this browser")
+        ("Delete this work?", deletion(form, send), "In this browser")
     } else {
         ("Hand in all your work with one link.", handing_in(form, is_narrow, send), "In the link")
     };
@@ -64,7 +64,7 @@ pub(crate) fn WhoseWorkView(QuestionProps { question, send }: &QuestionProps) ->
             <form class="footer new-workbook" {onsubmit}>
                 <p>{ &question.explanation }</p>
                 if question.asks_for_name {
-                    <input ref={field} class="field wide" aria-label="Your name" placeholder="Your name" autocomplete="off" maxlength={HandIn::NAME_MAX.to_string()} />
+                    <input ref={field} class="field wide" aria-label="Your name" placeholder="Name (optional)" autocomplete="off" maxlength={HandIn::NAME_MAX.to_string()} />
                 }
                 <button class="button">{ question.begin }</button>
             </form>
@@ -121,7 +121,11 @@ fn name_and_link(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -
     };
     let onchange = send.reform(|_: Event| Command::HandIn(HandInCommand::NameTyped));
     let oncopy = send.reform(|_: Event| Command::HandIn(HandInCommand::Copied));
-    let placeholder = if form.has_name() { "" } else { "Type your name first" };
+    let placeholder = match (form.has_other_name(), form.has_name()) {
+        (true, _) => "Choose above first",
+        (false, false) => "Type your name first",
+        (false, true) => "",
+    };
     html! {
         <>
             <label class="set">
@@ -129,10 +133,10 @@ fn name_and_link(form: &HandInForm, is_narrow: bool, send: &Callback<Command>) -
                 <input class="field wide" autocomplete="off" maxlength={HandIn::NAME_MAX.to_string()} value={form.name.clone()} {oninput} {onchange} />
             </label>
             if form.has_other_name() {
-                <div class="bank-question same" role="group" aria-label="Another name">
+                <div class="bank-question same other-name" role="group" aria-label="Another name">
                     <p role="alert">{ format!("These are the answers of “{}”.", form.owner) }</p>
-                    <button class="button" onclick={press(send, Command::Workbook(WorkbookCommand::Ask))}>{ "I am another student" }</button>
-                    if form.has_name() { { choice("Correct my name", "button", HandInCommand::CorrectName, send) } }
+                    <button class="button" onclick={press(send, Command::Workbook(WorkbookCommand::Ask))}>{ format!("I am not {}", form.owner) }</button>
+                    if form.has_name() { { choice(&format!("I am {}: correct the name", form.owner), "button", HandInCommand::CorrectName, send) } }
                 </div>
             }
             <div class="delivery">
@@ -166,7 +170,7 @@ fn deletion(form: &HandInForm, send: &Callback<Command>) -> Html {
 
 /// Renders a button that is gone once it is pressed, and so gives the focus to the headline.
 fn choice(
-    label: &'static str,
+    label: &str,
     class: &'static str,
     command: HandInCommand,
     send: &Callback<Command>,
@@ -175,5 +179,5 @@ fn choice(
         browser::focus_without_scrolling(HEADLINE_ID);
         Command::HandIn(command.clone())
     });
-    html! { <button {class} {onclick}>{ label }</button> }
+    html! { <button {class} {onclick}>{ label.to_owned() }</button> }
 }

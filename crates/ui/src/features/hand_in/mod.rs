@@ -49,7 +49,7 @@ impl HandInForm {
         };
         format!(
             "Delete the name, the answers, the solutions and the progress{of_owner} from this \
-             browser? Other students’ work stays, and links that were handed in still work."
+             browser? What was not handed in is lost. Other students’ work stays."
         )
     }
 

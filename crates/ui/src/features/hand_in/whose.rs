@@ -44,8 +44,13 @@ impl WhoseWork {
         };
         Self {
             title: Title::new(Tone::Name, "Homework").closed_by(close),
-            headline: "This browser has earlier work. Is it yours?",
-            explanation: "If not, begin your own. That deletes nothing.".to_owned(),
+            headline: match workbooks {
+                [_] => "This browser has earlier work. Is it yours?",
+                _ => "This browser has earlier work. Is any of it yours?",
+            },
+            explanation:
+                "Continue only work that you did yourself. If you begin your own, the rest is kept."
+                    .to_owned(),
             choices: workbooks.iter().map(choice).collect(),
             begin: "Begin my own",
             asks_for_name: true,
@@ -69,13 +74,13 @@ impl WhoseWork {
             title: Title::new(Tone::Name, "Homework").closed_by(Command::Show(None)),
             headline: "This browser has other work. Is that yours too?",
             explanation: format!(
-                "The link has {}, under the name “{}”. After a merge, the earlier answer to each \
-                 question counts, and that can’t be undone.",
+                "The link has {}, under the name “{}”. Merge it only with work that you did \
+                 yourself: the answer that was given first then counts, and that can’t be undone.",
                 contents(link.records()),
                 link.name
             ),
             choices: workbooks.iter().map(choice).collect(),
-            begin: "Keep them apart",
+            begin: "Restore only the link",
             asks_for_name: false,
         }
     }

@@ -176,7 +176,7 @@ fn print_form(share: &Share, send: &Callback<Command>) -> Html {
     html! {
         <>
             if share.lesson.as_ref().is_some_and(|lesson| lesson.withholds_key) {
-                <p class="same">{ "To print the answers too, first answer or skip each question." }</p>
+                <p class="same">{ "The right answers can be printed once none of your questions is open. A skipped question gets no mark." }</p>
             } else {
                 { choice("Answers", &ANSWERS, share.options.has_answers, ShareEdit::HasAnswers, send) }
             }

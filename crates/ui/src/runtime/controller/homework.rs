@@ -220,7 +220,7 @@ impl Controller {
     pub(super) fn other_student(&self) -> Option<String> {
         let has_owner = self.homework.turn != Turn::First && self.keeping() != Keeping::Embed;
         has_owner.then(|| match self.homework.name.as_str() {
-            "" => "Another student?".to_owned(),
+            "" => "Not your work?".to_owned(),
             name => format!("Not {name}?"),
         })
     }

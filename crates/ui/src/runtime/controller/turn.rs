@@ -109,7 +109,7 @@ impl Controller {
 
     pub(super) fn remind_of_student(&mut self) {
         self.clear_sidebar();
-        self.show_notice("say first whose work this is");
+        self.show_notice("first choose your work, or begin your own");
     }
 
     /// Returns the question, if the open panel or the lesson waits for its answer.

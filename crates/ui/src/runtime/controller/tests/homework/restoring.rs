@@ -59,7 +59,7 @@ fn a_link_that_is_kept_apart_gets_a_workbook_and_finds_it_again() {
     let (shared, restore) = shared_computer("");
     let mut tab = shared.open(Display::Page);
     tab.edit(restore.clone());
-    tab.choose("Keep them apart");
+    tab.choose("Restore only the link");
     assert_eq!(tab.edit(restore).name, "Cleo");
     assert_eq!(tab.whose_work(), None, "the link holds all that is in that workbook");
     assert_eq!(stored(&shared), [("Cleo".to_owned(), vec![0, 0]), (String::new(), vec![1, 1])]);

@@ -225,7 +225,7 @@ fn students_take_turns_even_if_the_storage_refuses_their_work() {
     let mut tab = Browser { is_full: true, ..Browser::default() }.open(Display::Page);
     tab.open_lesson(TERMS, QUESTION);
     tab.choose("Answer 1");
-    tab.choose("Another student?");
+    tab.choose("Not your work?");
     tab.begin_as("Ben");
     tab.choose("Answer 0");
     tab.choose("Not Ben?");
