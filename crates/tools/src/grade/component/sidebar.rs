@@ -81,7 +81,7 @@ fn student_actions(state: &State, context: &Context<GradePage>) -> Html {
                 <a class="button" href={format!("#{GRADE}")}>{ "Grade a class" }</a>
             </div>
             if let Some(json) = json {
-                <p class="grade-details">{ "Is this your own link? Restore it, and go on in this browser. If other work is here, you are asked first." }</p>
+                <p class="grade-details">{ "Is this your own link? Restore it, and go on in this browser. Nobody else’s work is changed." }</p>
                 <div class="grade-actions">
                     <button class="button" onclick={press(&props.send, ToolRequest::RestoreHomework(json))}>{ "Restore my work" }</button>
                 </div>

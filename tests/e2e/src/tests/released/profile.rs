@@ -393,6 +393,7 @@ pub(crate) async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(pa
         [("3a1f8f4d", "They rise", 3, None), ("21ce56d3", "Still 100", 4, Some("Step 6 of 9"))]
     {
         open_tab(page, release).await;
+        page.sidebar().named("Continue as").click().await;
         page.sidebar().shows(&format!("Your first answer counts: “{first_answer}”")).await;
 
         // This reload is the last of the attacks.
