@@ -1,6 +1,6 @@
 //! Tests `raftbank grade` on the links that students hand in.
 
-use super::{raftbank, text};
+use super::{program, raftbank, text};
 use expect_test::expect;
 use raftbank::scenario::{HandIn, Homework, Scenario, Submission, library, prepare_lesson_exactly};
 use raftbank::sim::run::link;
@@ -85,6 +85,24 @@ fn a_file_of_links_becomes_csv_without_formulas() {
         "FILE:4","Alice ""Al"", B","terms","answered",1,1,"right",""
     "#]]
     .assert_eq(&printed);
+}
+
+#[test]
+fn only_a_new_file_with_an_accent_gets_a_byte_order_mark() {
+    let marks_in_file = |name: &str, runs: usize| {
+        let link = handed_in("terms", name, &[Some(0)]);
+        let file = NamedTempFile::new().unwrap();
+        for _ in 0..runs {
+            let output = file.as_file().try_clone().unwrap();
+            program(&["grade", "--csv", &link]).stdout(output).output().unwrap();
+        }
+        let csv = fs::read_to_string(&file).unwrap();
+        Vec::from_iter(csv.match_indices('\u{feff}').map(|(at, _)| at))
+    };
+    assert_eq!(marks_in_file("José", 2), [0]);
+    assert!(marks_in_file("Ada", 1).is_empty());
+    let piped = raftbank(&["grade", "--csv", &handed_in("terms", "José", &[Some(0)])]);
+    assert!(piped.stdout.starts_with(b"\"link\""));
 }
 
 #[test]

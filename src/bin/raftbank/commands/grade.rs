@@ -28,8 +28,8 @@ pub(super) struct Arguments {
     /// input. Quote each link, because the shell takes an '&' for a command.
     #[arg(value_name = "LINK or FILE", required = true)]
     sources: Vec<String>,
-    /// Prints the rows as CSV, in UTF-8 without a byte order mark. Excel needs that mark for names
-    /// such as José, and Download CSV in the page adds it.
+    /// Prints the rows as CSV, in UTF-8. A new file gets a byte order mark if it has a letter such
+    /// as é, since Excel needs that. A pipe gets none.
     #[arg(long)]
     csv: bool,
 }
@@ -52,7 +52,11 @@ pub(super) fn main(arguments: &Arguments) -> ExitCode {
 
     // With CSV, the caveat goes to standard error, to keep it out of the spreadsheet.
     if arguments.csv {
-        terminal::print(&class.csv());
+        let csv = class.csv();
+        if !csv.is_ascii() && terminal::begins_file() {
+            terminal::print("\u{feff}");
+        }
+        terminal::print(&csv);
         errln!("{CAVEAT}");
     } else {
         print(class.table());

@@ -2,6 +2,7 @@
 
 #![expect(clippy::disallowed_types, reason = "progress is shown by the user's clock")]
 
+use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::time::{Duration, Instant};
 
@@ -39,6 +40,16 @@ pub(crate) fn try_print(text: &str) -> bool {
             std::process::exit(2);
         }
     }
+}
+
+/// Whether standard output goes to a file that is still empty.
+pub(crate) fn begins_file() -> bool {
+    #[cfg(unix)]
+    let output = std::os::fd::AsFd::as_fd(&io::stdout()).try_clone_to_owned();
+    #[cfg(windows)]
+    let output = std::os::windows::io::AsHandle::as_handle(&io::stdout()).try_clone_to_owned();
+    let metadata = output.and_then(|output| File::from(output).metadata());
+    metadata.is_ok_and(|metadata| metadata.is_file() && metadata.len() == 0)
 }
 
 pub(crate) fn print_error(line: &str) {
