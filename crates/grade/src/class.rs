@@ -121,8 +121,8 @@ impl Class {
         repeats::noted(&merge::by_submission(&self.links))
     }
 
-    /// Returns the class's answers to each question, most often missed first. All rows with one
-    /// name count as one student.
+    /// Returns the class's answers to each question, most often missed first. Each student counts
+    /// once.
     pub fn questions(&self) -> Vec<QuestionTally> {
         questions::tally(&merge::by_submission(&self.links))
     }

@@ -5,20 +5,20 @@
 //! name, or most folders beside it are like it.
 
 use crate::link_row::{LinkRow, Student};
-use crate::{names, platform};
+use crate::platform::{self, Account, AccountKind};
+use crate::{evidence, names};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const SEPARATORS: [char; 2] = ['/', '\\'];
 
-/// A student's folder, or the files and folders that a platform has named after one student.
+/// A student's folder, or the files and folders that a platform has named after one account.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Folder<'a> {
     /// The path of the folder around it.
     pub parent: &'a str,
-    /// The student, as the path names them.
+    /// The student or the group, as the path names them.
     pub owner: &'a str,
-    /// The student's number on the platform.
-    pub account: Option<&'a str>,
+    pub account: Option<Account<'a>>,
 }
 
 /// The people whose work is in a folder, or below it.
@@ -73,12 +73,15 @@ pub(crate) fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
         .collect()
 }
 
-/// Whether one download has two of these folders. Moodle numbers the students anew for each
-/// assignment, so the accounts of different downloads cannot be compared.
-pub(crate) fn are_of_several_accounts<'a>(folders: impl Iterator<Item = Folder<'a>>) -> bool {
-    let accounts: BTreeSet<_> = folders.filter(|folder| folder.account.is_some()).collect();
-    let downloads: BTreeSet<_> = accounts.iter().map(|folder| folder.parent).collect();
-    accounts.len() > downloads.len()
+impl Folder<'_> {
+    /// Whether it is certainly the folder of one student, who has this name, and not a group's.
+    pub(crate) fn is_personal(&self, name: &str) -> bool {
+        names::is_name_of(name, self.owner)
+            || match self.account {
+                Some(account) => account.kind == AccountKind::Unnamed,
+                None => evidence::may_be_personal(self.owner),
+            }
+    }
 }
 
 impl Authors<'_> {

@@ -10,6 +10,9 @@
 //! Only [the system's own files](is_hidden) are passed over. `read::net` catches the links that a
 //! reader misses, and `tests::classes` checks the invariant on generated classes.
 //!
+//! **Rows that differ in an account, an address or a number are never joined**, and a row has an
+//! account only if that is its student's. `tests::marks` checks this against what each student earned.
+//!
 //! | module | job |
 //! |---|---|
 //! | `archive`, `zip_entry`, `file`, `decode`, `mime` | unpack a ZIP file; turn a file's bytes into text |
@@ -17,8 +20,9 @@
 //! | `code`, `work` | unpack a link |
 //! | `lessons`, `task`, `cost` | play each lesson and each distinct solution once, within a limit |
 //! | `marking`, `class` | grade one link; give the links their turns |
-//! | `names`, `platform`, `folders` | tell whose a link is, from its name, its account or its folder |
-//! | `merge`, `questions` | join the links of one student; count the class's answers |
+//! | `names`, `evidence`, `platform`, `folders` | tell whose a link is, from its name, its sender, its account or its folder |
+//! | `merge`, `accounts` | join the links of one submission into a row; give that its account |
+//! | `students`, `questions` | join the rows of one student; count the class's answers |
 //! | `row`, `repeats`, `sheet` | word the results, as rows, a table and CSV |
 //!
 //! The crate has no clock and no I/O. The caller supplies the texts of the course's lessons, and
@@ -29,12 +33,14 @@
 //! - Anybody can write any name and answers into a link: see [`CAVEAT`].
 //! - A link has no checksum. Damage is noticed only because the rest no longer decodes.
 
+mod accounts;
 mod archive;
 mod class;
 mod code;
 mod cost;
 mod decode;
 mod error;
+mod evidence;
 mod file;
 mod folders;
 mod legacy;
@@ -52,6 +58,7 @@ mod repeats;
 mod review;
 mod row;
 mod sheet;
+mod students;
 mod task;
 #[cfg(test)]
 mod tests;

@@ -37,18 +37,9 @@ impl LinkRow {
         self.link.as_ref().is_some_and(Link::has_work)
     }
 
-    /// Returns the link's author, among those of one submission. An unreadable link names none.
+    /// Returns the link's author, in any spelling. An unreadable link names none.
     pub(crate) fn student(&self) -> Option<Student<'_>> {
         let is_known = !self.row.name.is_empty() || !self.row.lessons().is_empty();
         is_known.then(|| Student::of(names::loose_key(&self.row.name), self.link.as_ref()))
-    }
-
-    /// Returns the source without the number of its line.
-    pub(crate) fn file(&self) -> &str {
-        let source = &self.row.source;
-        source
-            .rsplit_once(':')
-            .filter(|(_, line)| line.parse::<usize>().is_ok())
-            .map_or(source, |(file, _)| file)
     }
 }

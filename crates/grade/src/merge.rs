@@ -1,12 +1,13 @@
-//! Joins the links of one student: within a submission for its row, and across the class for the
-//! counts of answers. Where two links answer one question, the earlier answer counts.
+//! Joins the links of one submission into a row, if they are one student's. Where two links answer
+//! one question, the earlier answer counts.
 
+use crate::evidence::{self, Copies, are_equal};
 use crate::folders::{self, Folder};
 use crate::link_row::{LinkRow, Student};
 use crate::marking::unreadable_entry;
 use crate::row::one_line;
 use crate::work::Link;
-use crate::{GradedLesson, Row, State, Verdict, names};
+use crate::{GradedLesson, Row, State, Verdict, accounts, names};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A row of the table, and the links with work that it stands for.
@@ -15,7 +16,7 @@ pub(crate) struct MergedRow<'a> {
     pub links: BTreeSet<&'a Link>,
     /// The files of its student's folder that the row does not name. Each gets a remark.
     pub other_files: Vec<&'a Row>,
-    folder: Option<Folder<'a>>,
+    pub folder: Option<Folder<'a>>,
 }
 
 /// The identity of a submission.
@@ -36,6 +37,8 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         submissions.entry(submission).or_default().push(position);
     }
 
+    let copies = Copies::of(links.iter().flat_map(|link| &link.link));
+
     // Each row takes the place of its first link.
     let mut rows = BTreeMap::new();
     for mut positions in submissions.into_values() {
@@ -43,7 +46,8 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         let mut other_files =
             if folder.is_some() { take_extras(&mut positions, links) } else { Vec::new() };
         let parts: Vec<&LinkRow> = positions.iter().map(|position| &links[*position]).collect();
-        let links_per_row = if is_of_one_student(&parts, folder) { parts.len() } else { 1 };
+        let links_per_row =
+            if is_of_one_student(&parts, folder, &copies) { parts.len() } else { 1 };
         let students = parts.iter().filter_map(|part| part.student());
         let distinct_names: BTreeSet<_> =
             students.filter(|student| matches!(student, Student::Named(_))).collect();
@@ -58,7 +62,15 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
             rows.insert(position, merged);
         }
     }
-    rows.into_values().collect()
+
+    let mut rows: Vec<MergedRow> = rows.into_values().collect();
+    accounts::fill(&mut rows);
+    for MergedRow { row, .. } in &mut rows {
+        if row.name.is_empty() && matches!(row.state, State::Unreadable(_)) {
+            row.name = row.folder.clone().unwrap_or_default();
+        }
+    }
+    rows
 }
 
 /// Removes a folder's files that have no work. If none has, one stays to say why.
@@ -70,41 +82,6 @@ fn take_extras<'a>(positions: &mut Vec<usize>, links: &'a [LinkRow]) -> Vec<&'a 
     let extras = positions
         .extract_if(.., |position| !links[*position].has_work() && Some(*position) != most_telling);
     extras.map(|position| &links[position].row).collect()
-}
-
-/// Returns the positions of each student's graded rows.
-pub(crate) fn by_student(rows: &[MergedRow]) -> Vec<Vec<usize>> {
-    let students = by_name(rows).into_iter().flat_map(|named| {
-        let rows_per_student = if are_namesakes(&named, rows) { 1 } else { named.len() };
-        Vec::from_iter(named.chunks(rows_per_student).map(<[usize]>::to_vec))
-    });
-    students.collect()
-}
-
-/// Whether a course platform has two of these rows from different students.
-pub(crate) fn are_namesakes(positions: &[usize], rows: &[MergedRow]) -> bool {
-    folders::are_of_several_accounts(positions.iter().filter_map(|position| rows[*position].folder))
-}
-
-/// Returns the positions of the graded rows with each name.
-pub(crate) fn by_name(rows: &[MergedRow]) -> Vec<Vec<usize>> {
-    let mut students: BTreeMap<Student, Vec<usize>> = BTreeMap::new();
-    // One sender's spellings of a name all count as the first.
-    let mut spellings = BTreeMap::new();
-    let graded = rows.iter().enumerate().filter(|(_, merged)| !merged.row.lessons().is_empty());
-    for (position, MergedRow { row, links, .. }) in graded {
-        let mut key = names::key(&row.name);
-        if let Some(address) = row.sender().map(mail_address) {
-            key = spellings.entry((address, names::loose_key(&row.name))).or_insert(key).clone();
-        }
-        students.entry(Student::of(key, links.first().copied())).or_default().push(position);
-    }
-    students.into_values().collect()
-}
-
-/// Returns the address in a sender such as `Ada <ada@example.org>`.
-fn mail_address(sender: &str) -> String {
-    sender.rsplit('<').next().unwrap_or(sender).trim_end_matches('>').to_lowercase()
 }
 
 /// Returns the first of these rows that is graded, with the lessons of them all.
@@ -130,20 +107,33 @@ pub(crate) fn joined(rows: &[&Row]) -> Row {
     Row { state: State::Graded(lessons), ..first.clone() }
 }
 
-fn is_of_one_student(parts: &[&LinkRow], folder: Option<Folder>) -> bool {
-    // An unreadable link has no name, and is taken for that of the submission's author.
-    let students = parts.iter().filter_map(|part| {
-        // An account outranks a spelling. A wholly other name is a group's member, or a quote.
-        if let Some(Folder { owner, account: Some(_), .. }) = folder
-            && names::resembles(&part.row.name, owner)
-        {
-            return Some(Student::Named(names::loose_key(owner)));
-        }
-        let may_be_anybodys = !part.has_one_author && folder.is_none();
-        part.student().or(may_be_anybodys.then_some(Student::Nameless(part.link.as_ref())))
-    });
-    students.collect::<BTreeSet<_>>().len() <= 1
-        && parts.iter().all(|part| part.row.state != State::Waiting)
+/// Whether the links of a submission are one student's.
+fn is_of_one_student<'a>(
+    parts: &[&'a LinkRow],
+    folder: Option<Folder>,
+    copies: &Copies<'a>,
+) -> bool {
+    let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
+    let senders = rows.iter().map(|row| evidence::identifiers(row));
+    if rows.iter().any(|row| row.state == State::Waiting)
+        || !are_equal(senders.filter(|identifiers| !identifiers.is_empty()))
+    {
+        return false;
+    }
+    let is_personal = match folder {
+        Some(folder) => rows.iter().any(|row| folder.is_personal(&row.name)),
+        None => parts.iter().all(|part| part.has_one_author),
+    };
+    if is_personal {
+        // An unreadable link has no name, and is taken for the author's.
+        return are_equal(parts.iter().filter_map(|part| part.student()))
+            && copies.are_senders_own(&rows, parts.iter().flat_map(|part| &part.link));
+    }
+
+    // A group may have namesakes, and an unreadable link may be any member's.
+    let students =
+        parts.iter().map(|part| Student::of(names::key(&part.row.name), part.link.as_ref()));
+    are_equal(students) && evidence::answers_agree(&rows)
 }
 
 fn merged_row<'a>(
@@ -154,11 +144,7 @@ fn merged_row<'a>(
     let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
     let mut row = joined(&rows);
     row.folder = folder.map(|folder| names::composed(folder.owner));
-    row.account = folder.and_then(|folder| folder.account).map(str::to_owned);
-    if let Some(owner) = &row.folder {
-        if row.name.is_empty() && matches!(row.state, State::Unreadable(_)) {
-            row.name.clone_from(owner);
-        }
+    if folder.is_some() {
         other_files.extend(rows.iter().filter(|other| other.source != row.source));
     }
     if parts.iter().all(|part| part.is_quoted && part.has_work()) {

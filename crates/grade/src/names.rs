@@ -5,15 +5,11 @@
 //! | the links are | these are one name | function |
 //! |---|---|---|
 //! | anywhere in the class | `Dev O'Hara`, `dev o’hara` | [`key`] |
-//! | in one submission, or from one sender | `Chloé Nguyễn`, `Nguyen, Chloe` | [`loose_key`] |
-//! | in one account of a course platform | `Dev O'Hara`, `Devendra O'Hara` | [`resembles`] |
+//! | from one account, address or student number | `Chloé Nguyễn`, `Nguyen, Chloe` | [`loose_key`] |
 
 use raftbank_engine::scenario::HandIn;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
-
-/// A shorter word, such as `Li`, is too common to identify anybody by itself.
-const TELLING_LETTERS_MIN: usize = 3;
 
 /// Returns a name without what a reader does not notice: case, spacing, punctuation, and the way in
 /// which Unicode composes a letter. Accents stay, since Hùng and Hưng are two names.
@@ -32,13 +28,13 @@ pub(crate) fn loose_key(name: &str) -> String {
     if words.is_empty() { key(name) } else { words.concat() }
 }
 
-/// Whether a name may be that of an account's owner, whom Canvas writes like `oharadev`.
-pub(crate) fn resembles(name: &str, owner: &str) -> bool {
-    let (words, owner) = (words(name), words(owner).concat());
-    let is_shared = |word: &String| owner.contains(word);
-    let is_telling = |word: &&String| word.chars().count() >= TELLING_LETTERS_MIN;
-    !words.is_empty()
-        && (words.iter().all(is_shared) || words.iter().filter(is_telling).any(is_shared))
+/// Whether a name is the whole name of a folder's owner, whom Canvas writes like `oharadev`. A part
+/// is not enough, since a group may be named after its members.
+pub(crate) fn is_name_of(name: &str, owner: &str) -> bool {
+    let (words, owners_letters) = (words(name), words(owner).concat());
+    let mut surname_first = (0..words.len()).map(|at| words[at..].concat() + &words[..at].concat());
+    surname_first.any(|letters| letters == owners_letters)
+        || (!name.is_empty() && loose_key(name) == loose_key(owner))
 }
 
 /// Returns a name with each accent joined to its letter, so that it has its usual width.

@@ -7,11 +7,14 @@
 //! | Moodle | `Ada King_101_assignsubmission_file`, or `Participant 101` in its grading worksheet |
 //! | Canvas | `kingada_101_5001_link.txt`, or in a quiz `king_ada101_question_77_5001_link.txt` |
 //! | Blackboard | `Homework 1_101_attempt_2027-01-03-12-00-00_link.txt` |
-//! | Gradescope | `submission_10100001`, which is the number of the submission |
+//! | Gradescope | nothing: `submission_10100001` has the number of the submission |
+//!
+//! For a group's work, Moodle writes the group's name and number, and Canvas the group's name and
+//! one member's number. `accounts` decides whether an account is a student's own.
 
 use crate::folders::{Folder, names_in};
 use crate::link_row::LinkRow;
-use crate::names;
+use crate::{Row, names};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The file in which Gradescope describes a download.
@@ -19,6 +22,29 @@ pub(crate) const METADATA_FILE: &str = "submission_metadata.yml";
 
 /// A teacher's own `submission_2` has fewer digits than Gradescope's folders.
 const GRADESCOPE_DIGITS_MIN: usize = 5;
+
+/// The owner of every account in a download of Canvas with anonymous grading.
+const CANVAS_ANONYMOUS: &str = "anon";
+
+/// The number or the user name under which a platform keeps a submission.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Account<'a> {
+    pub id: &'a str,
+    pub kind: AccountKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum AccountKind {
+    /// It has the name of a student or of a group.
+    Named,
+    /// It is a student's, whose name the download does not give.
+    Unnamed,
+    /// Its id tells submissions apart, but no student can be looked up by it.
+    Opaque,
+}
+
+/// Each name of a file or a folder, with the students whom the links in it or below it name.
+type Listing<'a> = BTreeMap<&'a str, Vec<&'a str>>;
 
 /// The parts of a file's name in Canvas.
 #[derive(Clone, Copy)]
@@ -31,63 +57,125 @@ struct CanvasName<'a> {
 
 /// Returns the account of each link, if it has one.
 pub(crate) fn accounts(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
-    let of_canvas = canvas_downloads(links);
+    let mut listings: BTreeMap<&str, Listing> = BTreeMap::new();
+    for link in links {
+        for (parent, name) in names_in(link.row.file()) {
+            let students = listings.entry(parent).or_default().entry(name).or_default();
+            students.extend(Some(&*link.row.name).filter(|student| !student.is_empty()));
+        }
+    }
+    let mut folders = BTreeMap::new();
+    for (parent, listing) in listings {
+        // Canvas comes last, because a student's own file name can complete its pattern.
+        let found = [of_moodle, of_blackboard, of_gradescope, of_canvas].map(|read| read(&listing));
+        for (name, owner, account) in found.into_iter().flatten() {
+            folders.entry((parent, name)).or_insert(Folder {
+                parent,
+                owner,
+                account: Some(account),
+            });
+        }
+    }
     let accounts = links.iter().map(|link| {
-        let in_path = names_in(link.file()).find_map(|(parent, name)| {
-            let canvas = CanvasName::parse(name).filter(|_| of_canvas.contains(parent));
-            let (owner, account) = of_moodle(name)
-                .or_else(|| of_blackboard(name))
-                .or_else(|| of_gradescope(name))
-                .or(canvas.map(|canvas| (canvas.owner, canvas.account)))?;
-            Some(Folder { parent, owner, account: Some(account) })
-        });
-        in_path.or_else(|| of_worksheet(link))
+        let in_path = names_in(link.row.file()).find_map(|place| folders.get(&place).copied());
+        in_path.or_else(|| of_worksheet(&link.row))
     });
     accounts.collect()
 }
 
-fn of_moodle(name: &str) -> Option<(&str, &str)> {
-    name.split_once("_assignsubmission_")?.0.rsplit_once('_')
+/// A name in a [`Listing`], with the owner and the account that it stands for.
+type Entry<'a> = (&'a str, &'a str, Account<'a>);
+
+fn of_moodle<'a>(listing: &Listing<'a>) -> Vec<Entry<'a>> {
+    let parts = listing.keys().filter_map(|name| {
+        let (owner, id) = name.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
+        Some((*name, owner, id))
+    });
+    let parts: Vec<_> = parts.collect();
+    let Some(&(_, first_owner, first_id)) = parts.first() else { return Vec::new() };
+
+    // With anonymous grading, every account is called "Participant", in the teacher's language.
+    let is_anonymous = parts.iter().any(|(_, _, id)| *id != first_id)
+        && parts.iter().all(|(_, owner, _)| *owner == first_owner)
+        && !listing.values().flatten().any(|student| names::is_name_of(student, first_owner));
+    let kind = if is_anonymous { AccountKind::Unnamed } else { AccountKind::Named };
+    parts.into_iter().map(|(name, owner, id)| (name, owner, Account { id, kind })).collect()
 }
 
-fn of_worksheet(link: &LinkRow) -> Option<Folder<'_>> {
-    let cell =
-        |wanted| link.row.cells.iter().find(|(heading, _)| heading.eq_ignore_ascii_case(wanted));
+/// Reads a row of the English worksheet. In another language, its number is a cell like any other.
+fn of_worksheet(row: &Row) -> Option<Folder<'_>> {
+    let cell = |wanted| row.cells.iter().find(|(heading, _)| heading.eq_ignore_ascii_case(wanted));
     let identifier = &cell("Identifier")?.1;
-    let account = identifier.strip_prefix("Participant ").filter(|number| is_number(number))?;
+    let id = identifier.strip_prefix("Participant ").filter(|number| is_number(number))?;
     // With anonymous grading, the worksheet has no names.
-    let owner = cell("Full name").map_or(identifier, |(_, name)| name);
-    Some(Folder { parent: link.file(), owner, account: Some(account) })
+    let (owner, kind) = match cell("Full name") {
+        Some((_, name)) => (name, AccountKind::Named),
+        None => (identifier, AccountKind::Unnamed),
+    };
+    Some(Folder { parent: row.file(), owner, account: Some(Account { id, kind }) })
 }
 
-fn of_blackboard(name: &str) -> Option<(&str, &str)> {
-    let (title_and_user, rest) = name.split_once("_attempt_")?;
-    let time = rest.split(['_', '.']).next()?;
-    let is_time = time.split('-').count() == 6 && time.split('-').all(is_number);
-    is_time.then_some((title_and_user, title_and_user.rsplit('_').next()?))
+fn of_blackboard<'a>(listing: &Listing<'a>) -> Vec<Entry<'a>> {
+    let stems = listing.keys().filter_map(|name| Some((*name, title_and_user(name)?)));
+    let stems: Vec<(&str, &str)> = stems.collect();
+    let Some((_, first)) = stems.first() else { return Vec::new() };
+
+    // The title is what all files begin with. Both it and a user name may have underscores, so of
+    // several such beginnings, only one that leaves some student's name is certain.
+    let titles = first.match_indices('_').map(|(at, _)| &first[..=at]);
+    let titles = titles.filter(|title| stems.iter().all(|(_, stem)| stem.starts_with(title)));
+    let titles: Vec<&str> = titles.collect();
+    let leaves_name = |title: &&str| {
+        stems.iter().any(|(name, stem)| {
+            listing[name].iter().any(|student| names::is_name_of(student, &stem[title.len()..]))
+        })
+    };
+    let title =
+        if let [only] = titles[..] { Some(only) } else { titles.into_iter().find(leaves_name) };
+
+    let entries = stems.iter().map(|&(name, stem)| {
+        let id = &stem[title.map_or(0, str::len)..];
+        // A group's name may have a space, and a user name has none.
+        let is_user = title.is_some() && !id.contains(' ');
+        let kind = if is_user { AccountKind::Unnamed } else { AccountKind::Opaque };
+        (name, id, Account { id, kind })
+    });
+    entries.collect()
 }
 
-fn of_gradescope(name: &str) -> Option<(&str, &str)> {
-    let number = name.strip_prefix("submission_")?;
-    (is_number(number) && number.len() >= GRADESCOPE_DIGITS_MIN).then_some((name, number))
+/// Returns what precedes the time of the attempt in a file's name from Blackboard.
+fn title_and_user(name: &str) -> Option<&str> {
+    name.match_indices("_attempt_").find_map(|(at, marker)| {
+        let time = name[at + marker.len()..].split(['_', '.']).next()?;
+        (time.split('-').count() == 6 && time.split('-').all(is_number)).then_some(&name[..at])
+    })
 }
 
-/// Returns the paths of the folders that are Canvas's downloads.
-fn canvas_downloads(links: &[LinkRow]) -> BTreeSet<&str> {
-    // For each folder, the names in it, each with the students whom the links below it name.
-    let mut folders: BTreeMap<&str, BTreeMap<&str, Vec<&str>>> = BTreeMap::new();
-    for link in links {
-        for (parent, name) in names_in(link.file()) {
-            let students = folders.entry(parent).or_default().entry(name).or_default();
-            students.extend(Some(&*link.row.name).filter(|student| !student.is_empty()));
-        }
+fn of_gradescope<'a>(listing: &Listing<'a>) -> Vec<Entry<'a>> {
+    let entries = listing.keys().filter_map(|name| {
+        let id = name.strip_prefix("submission_")?;
+        let account = Account { id, kind: AccountKind::Opaque };
+        (is_number(id) && id.len() >= GRADESCOPE_DIGITS_MIN).then_some((*name, *name, account))
+    });
+    entries.collect()
+}
+
+fn of_canvas<'a>(listing: &Listing<'a>) -> Vec<Entry<'a>> {
+    if !is_of_canvas(listing) {
+        return Vec::new();
     }
-    folders.into_iter().filter(|(_, files)| is_of_canvas(files)).map(|(path, _)| path).collect()
+    let entries = listing.keys().filter_map(|name| {
+        let CanvasName { owner, account: id, .. } = CanvasName::parse(name)?;
+        let kind =
+            if owner == CANVAS_ANONYMOUS { AccountKind::Unnamed } else { AccountKind::Named };
+        Some((*name, owner, Account { id, kind }))
+    });
+    entries.collect()
 }
 
 /// Whether a folder's files are named by Canvas. One such name proves little: `hw_1_2_ada.txt` is
 /// none. So most must fit, and their numbers must behave like those of accounts and uploads.
-fn is_of_canvas(files: &BTreeMap<&str, Vec<&str>>) -> bool {
+fn is_of_canvas(files: &Listing) -> bool {
     let mut owners = BTreeMap::new();
     let mut uploads = BTreeSet::new();
     let mut fitting = 0;
@@ -99,8 +187,8 @@ fn is_of_canvas(files: &BTreeMap<&str, Vec<&str>>) -> bool {
             return false;
         }
         fitting += 1;
-        has_only_owners &=
-            owner == "anon" || students.iter().all(|student| names::resembles(student, owner));
+        has_only_owners &= owner == CANVAS_ANONYMOUS
+            || students.iter().all(|student| names::is_name_of(student, owner));
     }
     let distinct_owners: BTreeSet<_> = owners.values().collect();
     2 * fitting > files.len() && (distinct_owners.len() > 1 || has_only_owners)
@@ -109,18 +197,19 @@ fn is_of_canvas(files: &BTreeMap<&str, Vec<&str>>) -> bool {
 impl<'a> CanvasName<'a> {
     fn parse(name: &'a str) -> Option<Self> {
         let name = name.strip_prefix("LATE_").unwrap_or(name);
-        if let Some((student, rest)) = name.split_once("_question_") {
-            let owner = student.trim_end_matches(|letter: char| letter.is_ascii_digit());
-            let upload = rest.split('_').nth(1).filter(|upload| is_number(upload))?;
-            let account = Some(&student[owner.len()..]).filter(|account| !account.is_empty())?;
-            return Some(Self { owner, account, upload: Some(upload) });
-        }
 
-        // A group's name keeps its underscores, and may end in a small number, as `group_2` does.
+        // The first pattern that fits counts, since the student's own file name follows it. A group's
+        // name keeps its underscores, and may end in a small number, as `group_2` does.
         let mut splits = name.match_indices('_').map(|(at, _)| (&name[..at], &name[at + 1..]));
         splits.find_map(|(owner, rest)| {
             let words: Vec<&str> = rest.splitn(4, '_').collect();
             let (account, upload) = match words[..] {
+                ["question", question, upload, _] if is_number(question) && is_number(upload) => {
+                    let name = owner.trim_end_matches(|letter: char| letter.is_ascii_digit());
+                    let account = &owner[name.len()..];
+                    let upload = Some(upload);
+                    return is_number(account).then_some(Self { owner: name, account, upload });
+                }
                 [small, account, upload, _]
                     if small.len() < account.len().min(3)
                         && is_number(account)
@@ -134,7 +223,8 @@ impl<'a> CanvasName<'a> {
             };
             // With anonymous grading, the name begins like `anon_k3F9x`.
             let owner = owner.strip_suffix("_LATE").unwrap_or(owner);
-            (is_number(account) || owner == "anon").then_some(Self { owner, account, upload })
+            let fits = is_number(account) || owner == CANVAS_ANONYMOUS;
+            fits.then_some(Self { owner, account, upload })
         })
     }
 }

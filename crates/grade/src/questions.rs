@@ -2,10 +2,10 @@
 
 use crate::merge::{self, MergedRow};
 use crate::row::{course_order, one_line};
-use crate::{GradedLesson, Mark, Row};
+use crate::{GradedLesson, Mark, Row, students};
 use raftbank_engine::scenario::{FirstAnswer, PreparedLesson, Question, prose};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The first answers of a class to one question. Each of its texts is a single line without control
@@ -47,7 +47,12 @@ struct AskingStep {
 /// Returns the questions that somebody has answered or skipped, most often missed first.
 pub(crate) fn tally(rows: &[MergedRow]) -> Vec<QuestionTally> {
     let mut tallies = BTreeMap::new();
-    for student in merge::by_student(rows) {
+    let mut counted = BTreeSet::new();
+    for student in students::of(rows).into_iter().flat_map(|namesakes| namesakes.students) {
+        // A link that somebody else has forwarded holds no further answers.
+        if !counted.insert(BTreeSet::from_iter(student.iter().flat_map(|row| &rows[*row].links))) {
+            continue;
+        }
         let own: Vec<&Row> = student.iter().map(|row| &rows[*row].row).collect();
         for lesson in merge::joined(&own).lessons() {
             for (step, answer) in lesson.quiz.steps.iter().zip(&lesson.answers) {

@@ -4,6 +4,7 @@
 use crate::Row;
 use crate::merge::{self, MergedRow};
 use crate::row::{LessonId, Totals};
+use crate::students::{self, Namesakes};
 use crate::work::Link;
 use raftbank_engine::scenario::FirstAnswer;
 use raftbank_text::{count, list};
@@ -20,41 +21,61 @@ pub(crate) fn noted(merged: &[MergedRow]) -> Vec<Row> {
             row.add_note("same link", note);
         }
     }
-    for (row, note) in rows.iter_mut().zip(same_answers(merged)) {
+    let names = students::of(merged);
+    for (row, note) in rows.iter_mut().zip(same_answers(merged, &names)) {
         if let Some(note) = note {
             row.add_note("shared answers", note);
         }
     }
-    for named in merge::by_name(merged) {
-        // The first row with a link stands for all its copies when names are compared.
-        let mut seen = BTreeSet::new();
-        let distinct: Vec<usize> =
-            named.iter().copied().filter(|row| seen.insert(&merged[*row].links)).collect();
-        if distinct.len() == 1 {
-            continue;
+    for namesakes in &names {
+        for student in &namesakes.students {
+            note_together(student, merged, &mut rows);
         }
-        let together = (!merge::are_namesakes(&named, merged))
-            .then(|| merge::joined(&Vec::from_iter(distinct.iter().map(|row| &merged[*row].row))));
-        let (short, result) = match &together {
-            Some(together) => {
-                let short = format!("together {}", together.summary());
-                let result = format!("{short}; core path: {}", together.core_path_summary());
-                (short, result)
-            }
-            None => (
-                "same name".to_owned(),
-                "each counts alone, since two accounts sent this name".to_owned(),
-            ),
-        };
-        for own in named {
-            let others =
-                distinct.iter().copied().filter(|other| merged[*other].links != merged[own].links);
-            rows[own]
-                .add_note(&short, format!("same name as {} ({result})", sources(others, merged)));
-            rows[own].together = together.as_ref().map(|row| Totals::of(row.lessons()));
-        }
+        note_namesakes(namesakes, merged, &mut rows);
     }
     rows
+}
+
+/// Gives each of a student's rows the result of them all, if they have different links.
+fn note_together(student: &[usize], merged: &[MergedRow], rows: &mut [Row]) {
+    let distinct = without_copies(student.iter().copied(), merged);
+    if distinct.len() == 1 {
+        return;
+    }
+    let together = merge::joined(&Vec::from_iter(distinct.iter().map(|row| &merged[*row].row)));
+    let short = format!("together {}", together.summary());
+    let result = format!("{short}; core path: {}", together.core_path_summary());
+    for &own in student {
+        let others =
+            distinct.iter().copied().filter(|other| merged[*other].links != merged[own].links);
+        rows[own].add_note(&short, format!("same name as {} ({result})", sources(others, merged)));
+        rows[own].together = Some(Totals::of(together.lessons()));
+    }
+}
+
+/// Points each row to those with the same name that were not joined with it.
+fn note_namesakes(namesakes: &Namesakes, merged: &[MergedRow], rows: &mut [Row]) {
+    let account = |row: usize| merged[row].folder.and_then(|folder| folder.account);
+    let distinct = without_copies(namesakes.rows(), merged);
+    for student in &namesakes.students {
+        let own_links: BTreeSet<_> = student.iter().map(|row| &merged[*row].links).collect();
+        let others =
+            distinct.iter().copied().filter(|row| !own_links.contains(&merged[*row].links));
+        let Some(first) = others.clone().next() else { continue };
+        let why = match (account(student[0]), account(first)) {
+            (Some(own), Some(other)) if own != other => "two accounts sent this name",
+            _ => "they may be two students",
+        };
+        let note =
+            format!("same name as {} (each counts alone, since {why})", sources(others, merged));
+        student.iter().for_each(|row| rows[*row].add_note("same name", note.clone()));
+    }
+}
+
+/// Keeps the first of the rows that have the same links. The others have a note already.
+fn without_copies(positions: impl Iterator<Item = usize>, merged: &[MergedRow]) -> Vec<usize> {
+    let mut seen = BTreeSet::new();
+    positions.filter(|row| seen.insert(&merged[*row].links)).collect()
 }
 
 /// Returns a remark for each lesson that these rows have in several wordings.
@@ -87,16 +108,16 @@ fn same_links(rows: &[MergedRow]) -> Vec<Option<String>> {
     notes.collect()
 }
 
-/// Notes the rows that have answers of another student, given at the same second. That happens when
-/// the second student on a computer hands in what the first has left there.
-fn same_answers(rows: &[MergedRow]) -> Vec<Option<String>> {
+/// Notes the rows that have answers which came under another name too, given at the same second.
+/// That happens when a student puts their own name on somebody's work.
+fn same_answers(rows: &[MergedRow], names: &[Namesakes]) -> Vec<Option<String>> {
     let answers: Vec<Vec<DatedAnswer>> = rows.iter().map(|row| dated_answers(&row.row)).collect();
 
     // For each answer, one row of each of the first few students who have it.
     let mut holders: BTreeMap<&DatedAnswer, BTreeMap<usize, usize>> = BTreeMap::new();
     let mut student_of = vec![None; rows.len()];
-    for (student, own_rows) in merge::by_student(rows).into_iter().enumerate() {
-        for row in own_rows {
+    for (student, namesakes) in names.iter().enumerate() {
+        for row in namesakes.rows() {
             student_of[row] = Some(student);
             for answer in &answers[row] {
                 let holders = holders.entry(answer).or_default();

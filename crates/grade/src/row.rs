@@ -29,7 +29,7 @@ pub struct Row {
     pub(crate) short_notes: Vec<String>,
     /// The name of the student's folder that it came from.
     pub(crate) folder: Option<String>,
-    /// The student's number on the course platform that it came from.
+    /// The student's account on the course platform that it came from, if that is certain.
     pub(crate) account: Option<String>,
     /// The totals of all the student's rows, if other rows have further links of theirs.
     pub(crate) together: Option<Totals>,
@@ -106,6 +106,13 @@ impl Row {
             account: None,
             together: None,
         }
+    }
+
+    /// Returns the source without the number of its line.
+    pub(crate) fn file(&self) -> &str {
+        let numbered =
+            self.source.rsplit_once(':').filter(|(_, line)| line.parse::<usize>().is_ok());
+        numbered.map_or(&self.source, |(file, _)| file)
     }
 
     pub(crate) fn sender(&self) -> Option<&str> {

@@ -72,9 +72,9 @@ fn a_folder_of_a_group_hides_no_student_without_a_link() {
 }
 
 #[test]
-fn rows_with_one_name_have_their_joint_mark_as_a_number() {
-    let csv =
-        graded(&[link("Dev", 0, 20), link("Dev", 1, 10), link("Eli", 0, 30)].join("\n")).csv();
+fn rows_from_one_address_have_their_joint_mark_as_a_number() {
+    let [again, first, other] = [link("Dev", 0, 20), link("Dev", 1, 10), link("Eli", 0, 30)];
+    let csv = graded(&format!("d@a.org,{again}\nD@a.org,{first}\ne@a.org,{other}")).csv();
     let marks = csv.lines().map(|line| line.rsplit(',').nth(1).unwrap());
     assert_eq!(Vec::from_iter(marks), ["\"right together\"", "0", "0", "1"]);
 }
@@ -99,7 +99,7 @@ fn last_column(class: &Class) -> Vec<String> {
 fn a_download_is_known_by_its_files_and_the_csv_has_their_accounts() {
     for [first, picture, second] in [
         ["liwei_101_5001_a.txt", "liwei_101_5002_b.png", "liwei_LATE_102_5003_a.txt"],
-        ["lab_group_a_101_5001_a", "lab_group_a_101_5002_b", "lab_group_2_102_5003_a"],
+        ["liwei_101_5001_hw1_question_2_3_a", "liwei_101_5002_b", "liwei_102_5003_a_question_1"],
         [
             "li_wei101_question_77_5001_a",
             "li_wei101_question_78_5002_b",
@@ -141,10 +141,78 @@ fn moodles_worksheet_and_gradescopes_folders_tell_namesakes_apart() {
         ("submission_metadata.yml", "submission_10101:\n  name: Wei Li"),
     ]);
     assert!(gradescope.remarks()[0].contains("submission_metadata.yml"));
+    assert_eq!(accounts(&gradescope), ["", ""], "it numbers submissions");
+    assert_eq!(accounts(&graded(&worksheet)), ["10101", "10102"]);
     for class in [graded(&worksheet), gradescope] {
-        assert_eq!(last_column(&class), ["account", "10101", "10102"]);
-        assert!(!class.csv().contains("together"));
+        assert!(class.csv().contains("two accounts") && !class.csv().contains("together"));
     }
+}
+
+fn accounts(class: &Class) -> Vec<String> {
+    class.rows().into_iter().map(|row| row.account.unwrap_or_default()).collect()
+}
+
+/// Returns the accounts of the rows of these files, each of which has a link under a name.
+fn accounts_of(files: &[(&str, &str)]) -> Vec<String> {
+    let links = Vec::from_iter((1..).zip(files).map(|(time, (_, name))| link(name, 0, time)));
+    let files = Vec::from_iter(files.iter().zip(&links).map(|((path, _), link)| (*path, &**link)));
+    accounts(&class_of(&files))
+}
+
+#[test]
+fn an_account_is_filled_only_for_its_owners_whole_name() {
+    for (owner, name, account) in [
+        ("Ada Mary King", "king, ada mary", "1"),
+        ("Chloé Nguyễn", "Chloe Nguyen", "1"),
+        ("Ada King", "Bo King", ""),
+        ("Ada King and Bo Lund", "Ada King", ""),
+        ("Team Ada", "Ada", ""),
+    ] {
+        let path = format!("{owner}_1_assignsubmission_file/a");
+        assert_eq!(accounts_of(&[(&path, name)]), [account], "{owner}");
+    }
+    let canvas = [("kingadamary_1_70_a", "Ada Mary King"), ("lab_group_2_102_71_a", "Bo")];
+    assert_eq!(accounts_of(&canvas), ["1", ""]);
+}
+
+#[test]
+fn a_link_without_a_name_gets_its_account_only_in_a_download_of_students() {
+    let nameless = ("B_2_assignsubmission_file/a", "");
+    assert_eq!(accounts_of(&[("Ada_1_assignsubmission_file/a", "Ada"), nameless]), ["1", "2"]);
+    assert_eq!(accounts_of(&[("A_1_assignsubmission_file/a", "Ada"), nameless]), ["", ""]);
+}
+
+#[test]
+fn with_anonymous_grading_an_account_is_filled_if_it_has_one_students_work() {
+    let [ada, bo, cy] =
+        ["1_assignsubmission_file/a", "2_assignsubmission_file/a", "2_assignsubmission_file/b"]
+            .map(|rest| format!("Teilnehmer_{rest}"));
+    assert_eq!(accounts_of(&[(&ada, "Ada"), (&bo, "Bo"), (&cy, "Cy")]), ["1", "", ""]);
+}
+
+#[test]
+fn a_user_name_of_blackboard_is_whole_or_missing() {
+    for (stems, expected) in [
+        (["HW 1_a_king", "HW 1_b_king"], ["a_king", "b_king"]),
+        (["HW 1_ada_king", "HW 1_ada_lund"], ["ada_king", "ada_lund"]),
+        (["2nd_attempt_ada_king", "2nd_attempt_bo"], ["ada_king", "bo"]),
+        (["HW_1_aking", "HW_1_blund"], ["", ""]),
+        (["HW 1_Team A", "HW 1_Team B"], ["", ""]),
+    ] {
+        let [ada, bo] = stems.map(|stem| format!("{stem}_attempt_2027-01-03-12-00-00_a.txt"));
+        assert_eq!(accounts_of(&[(&ada, "Ada King"), (&bo, "Bo")]), expected, "{stems:?}");
+    }
+}
+
+#[test]
+fn a_cut_link_keeps_its_row_in_a_groups_account() {
+    let [ada, bo] = [link("Ada", 0, 1), link("Bo", 0, 2)];
+    let class = class_of(&[
+        ("Team A_1_assignsubmission_file/a", &ada),
+        ("Team A_1_assignsubmission_file/b", &bo[..bo.len() - 9]),
+    ]);
+    assert_eq!(Vec::from_iter(class.rows().iter().map(Row::is_fully_read)), [true, false]);
+    assert_eq!(class.rows()[0].notes, ["it came from the account of Team A"]);
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod folders;
 mod forms;
 mod homework;
 mod mail;
+mod marks;
 mod names;
 mod questions;
 mod released;

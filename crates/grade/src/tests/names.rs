@@ -7,9 +7,9 @@ fn link(name: &str, lesson: &str, unix_seconds: u64) -> String {
     homework_link(name, vec![with_answer(of_course(lesson), 0, unix_seconds)])
 }
 
-/// Returns the number of students who have answered *Terms*, after two links of it.
+/// Returns the number of students who have answered *Terms*, after two links with one answer to it.
 fn students(wrap: fn([String; 2]) -> Class, names: [&str; 2]) -> usize {
-    wrap([link(names[0], "terms", 10), link(names[1], "terms", 20)]).questions()[0].students()
+    wrap([link(names[0], "terms", 10), link(names[1], "terms", 10)]).questions()[0].students()
 }
 
 fn in_list(links: [String; 2]) -> Class {
@@ -27,8 +27,8 @@ fn from_one_sender(links: [String; 2]) -> Class {
 }
 
 fn in_one_account([first, second]: [String; 2]) -> Class {
-    let folder = "Dev O'Hara_104_assignsubmission_file";
-    let [a, b] = ["a", "b"].map(|file| format!("{folder}/{file}"));
+    let folder = "HW 1_104_attempt_2027-01-03-12-00-00";
+    let [a, b] = ["a", "b"].map(|file| format!("{folder}_{file}"));
     graded_file(&zipped(&[(&a, first.as_bytes()), (&b, second.as_bytes())]))
 }
 
@@ -40,14 +40,28 @@ fn the_more_ties_two_links_together_the_more_their_names_may_differ() {
         (["Chloé Nguyễn", "Chloe\u{301} Nguye\u{302}\u{303}n"], [1, 1, 1]),
         (["Anne-Marie", "Anne – Marie"], [1, 1, 1]),
         (["Chloé Nguyễn", "Nguyen, Chloe"], [2, 1, 1]),
-        (["Dev", "Devendra O'Hara"], [2, 2, 1]),
-        (["Dev O'Hara", "Ada King"], [2, 2, 2]),
+        (["Dev", "Devendra O'Hara"], [2, 2, 2]),
+        (["Dev O'Hara", "Ada O'Hara"], [2, 2, 2]),
         (["Amy", "May"], [2, 2, 2]),
         (["🙂", "🙃"], [2, 2, 2]),
     ] {
         let found = [in_list, from_one_sender, in_one_account].map(|wrap| students(wrap, names));
         assert_eq!(found, expected, "{names:?}");
     }
+}
+
+#[test]
+fn a_name_alone_joins_no_links_that_answer_one_question_differently() {
+    let first = link("Wei Li", "terms", 10);
+    let joined = in_list([first.clone(), link("Wei Li", "paid_twice", 20)]).rows();
+    assert!(joined[0].short_notes == ["together 2 of 2 right"] && joined[1].together.is_some());
+
+    let apart = in_list([first, link("Wei Li", "terms", 20)]).rows();
+    assert_eq!(
+        apart[0].notes,
+        ["same name as f:2 (each counts alone, since they may be two students)"]
+    );
+    assert_eq!(apart[1].together, None);
 }
 
 #[test]

@@ -126,7 +126,7 @@ fn moves(text: &str, revision: u32, actions: &[&str]) -> String {
     let mut simulation = replay.into_simulation();
     for action in actions {
         match *action {
-            "wait" => _ = simulation.run_until(simulation.world().now() + Span::ms(500)),
+            "wait" => simulation.run_until(simulation.world().now() + Span::ms(500)),
             action => simulation.act(parse_action(action).unwrap()).unwrap(),
         }
     }
