@@ -98,8 +98,13 @@ fn numbers(text: &str) -> impl Iterator<Item = &str> {
     text.split(|letter: char| !letter.is_numeric()).filter(|number| !number.is_empty())
 }
 
-/// Whether a cell has a time of day, such as `9:30`.
+/// Whether a cell has a time of day, such as `9:30`, in the digits of any script.
 fn has_time(cell: &str) -> bool {
-    let is_time = |bytes: &[u8]| matches!(bytes, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']);
-    cell.as_bytes().windows(4).any(is_time)
+    let letters: Vec<char> = cell.chars().collect();
+    letters.windows(4).any(|window| match window {
+        [hour, ':' | '：', tens, ones] => {
+            [hour, tens, ones].iter().all(|digit| digit.is_numeric())
+        }
+        _ => false,
+    })
 }

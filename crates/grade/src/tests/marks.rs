@@ -199,7 +199,7 @@ proptest! {
                 format!("From: {} <{}@example.org>\nTo: Teacher\n\n{link}\n\n", student.name, letters(student))
             }),
             one_text(&class, "时间,邮箱,感想,链接\n", |student, count, link| {
-                format!("{},{}@example.org,{},{link}\n", time(count), letters(student), ["Fine", "Hard"][count % 2])
+                format!("１０：{count},{}@example.org,{},{link}\n", letters(student), ["Fine", "Hard"][count % 2])
             }),
             one_text(&class, "Zeit;Matrikel;Kurs;Link\n", |student, count, link| {
                 format!("{};s{};CS 2400;{link}\n", time(count), student.number)
