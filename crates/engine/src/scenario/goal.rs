@@ -116,7 +116,7 @@ impl Forbidden {
         }
     }
 
-    fn names_leader(&self) -> bool {
+    pub(super) fn names_leader(&self) -> bool {
         LeaderLine::find(&self.words).is_some()
     }
 }
@@ -189,6 +189,9 @@ impl Attempt {
     pub fn update(&mut self, world: &World, past: &Past) {
         if self.outcome != Outcome::Open {
             return;
+        }
+        if past.former_meanings.forbid_ignores_leader {
+            self.leader = None;
         }
         if let Some(why) = self.check_new_actions(world) {
             self.outcome = Outcome::Failed(why);

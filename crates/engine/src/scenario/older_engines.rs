@@ -45,6 +45,13 @@ impl Scenario {
             return None;
         }
 
+        // Nor may a solution pass only because `forbid crash leader` did nothing there.
+        let forbade_leader = self.opening().config.rules.has(Change::ForbidLeader)
+            && self.statements().any(|(_, statement)| forbids_leader(statement));
+        if forbade_leader && failure.is_some_and(|failure| self.is_goal_at(failure.line)) {
+            return None;
+        }
+
         // Set every cluster back to that revision, unless some statement is too new for it.
         let mut older = self.clone();
         for (line, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
@@ -65,6 +72,11 @@ impl Scenario {
             }
         }
         Some(older)
+    }
+
+    fn is_goal_at(&self, line: usize) -> bool {
+        self.statements()
+            .any(|(at, statement)| at == line && matches!(statement, Statement::Goal(_)))
     }
 
     /// Whether a completed run violated no invariant, or the scenario expects a violation: in a
@@ -97,6 +109,10 @@ fn first_revision(statement: &Statement) -> Revision {
         _ if condition_of(statement).is_some_and(has_server_balance) => FIRST_WITH_SERVER_BALANCES,
         _ => Revision::OLDEST,
     }
+}
+
+fn forbids_leader(statement: &Statement) -> bool {
+    matches!(statement, Statement::Forbid(forbidden) if forbidden.names_leader())
 }
 
 fn condition_of(statement: &Statement) -> Option<&Condition> {

@@ -28,7 +28,7 @@ pub struct Past {
     last_event: EventId,
 }
 
-/// The conditions that meant something else in the release for which a text was written.
+/// The words that meant something else in the release for which a text was written.
 ///
 /// The text's own lines keep those meanings, because they decide where its run goes and which
 /// answers the student was told are right. A reader's attempt at a goal has none of them.
@@ -38,6 +38,8 @@ pub(super) struct FormerMeanings {
     pub quiet_ignores_disks: bool,
     /// Whether `Alice 90` asks only the servers that are up.
     pub balances_ignore_stopped: bool,
+    /// Whether `forbid crash leader` forbids nothing.
+    pub forbid_ignores_leader: bool,
 }
 
 impl Past {
@@ -46,6 +48,7 @@ impl Past {
         let former_meanings = FormerMeanings {
             quiet_ignores_disks: !rules.has(Change::StoredWhenQuiet),
             balances_ignore_stopped: !rules.has(Change::CommittedBalances),
+            forbid_ignores_leader: !rules.has(Change::ForbidLeader),
         };
         Self { former_meanings, ..Self::default() }
     }

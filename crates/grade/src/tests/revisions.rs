@@ -171,6 +171,15 @@ fn no_revision_changes_what_is_forbidden_or_what_the_goal_means() {
 }
 
 #[test]
+fn an_old_challenge_whose_own_solution_breaks_its_rule_still_grades_its_students() {
+    let text = challenge("not S1 leads within 3s\nforbid crash leader", "crash S1\nrun 2s");
+    for (action, is_solved) in [("isolate S1", true), ("crash S1", false)] {
+        let verdict = verdict(&text, &moves(&text, 7, &[action]));
+        assert_eq!(matches!(verdict, Verdict::Solved(_)), is_solved, "{action}: {verdict:?}");
+    }
+}
+
+#[test]
 fn a_solution_on_an_older_engine_keeps_its_mark_and_says_so() {
     let text = challenge("S3 down within 3s", "crash S3");
     let class = |text: &str| graded(&solution_link(text, &moves(text, 7, &["crash S3"])));

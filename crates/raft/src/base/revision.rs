@@ -120,6 +120,8 @@ pub enum Change {
     /// In a lesson's own lines, `Alice 90` is about the committed chain, and not only about the
     /// servers that are up.
     CommittedBalances,
+    /// In a challenge's own solution, `forbid crash leader` applies to the server that leads.
+    ForbidLeader,
     /// A server that lies with two chains gives up the second one when its follower has a later term.
     DeposedTwinStaysGone,
 }
@@ -158,9 +160,10 @@ impl Change {
             Self::CompactByLogLength | Self::OpenTermForChange | Self::LookUpOutcomes => {
                 Revision(7)
             }
-            Self::StoredWhenQuiet | Self::CommittedBalances | Self::DeposedTwinStaysGone => {
-                Revision(8)
-            }
+            Self::StoredWhenQuiet
+            | Self::CommittedBalances
+            | Self::ForbidLeader
+            | Self::DeposedTwinStaysGone => Revision(8),
         }
     }
 }
