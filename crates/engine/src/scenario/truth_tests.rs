@@ -303,6 +303,7 @@ fn forbidding_an_action_on_the_leader_follows_the_leadership() {
     let allows = |action| attempt.allows(&parse_action(action).unwrap());
     assert!(!allows("crash S1") && allows("crash S2"));
 
+    // It forbade nothing when older homework was done.
     let old = Scenario::parse(&challenge("crash S1")).unwrap().for_work_of(Revision(7)).unwrap();
-    assert!(play_exactly(&old).unwrap_err().message.contains("'crash S1' isn't allowed"));
+    assert!(play_exactly(&old).is_ok());
 }
