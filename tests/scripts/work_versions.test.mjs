@@ -63,7 +63,9 @@ test("each list keeps its order", () => {
     const newer = visit(2, () => 20).next(key, "new\nboth");
     return visit(3, () => 30).merge(older, newer).merged.text;
   };
-  assert.equal(merged("raftbank-work"), "new\nboth\nold");
+  for (const key of ["raftbank-work", "raftbank-work/3fa0", "raftbank-lessons/3fa0", "raftbank-workbooks"]) {
+    assert.equal(merged(key), "new\nboth\nold", key);
+  }
   assert.equal(merged("raftbank-answers"), "old\nboth\nnew\n");
 });
 

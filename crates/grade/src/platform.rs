@@ -35,11 +35,11 @@ pub(crate) struct Account<'a> {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum AccountKind {
-    /// It has the name of a student or of a group.
+    /// An account with the name of a student or of a group.
     Named,
-    /// It is a student's, whose name the download does not give.
+    /// A student's account, whose name the download does not give.
     Unnamed,
-    /// Its id tells submissions apart, but no student can be looked up by it.
+    /// An id that tells submissions apart, but by which no student can be looked up.
     Opaque,
 }
 

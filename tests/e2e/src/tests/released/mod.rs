@@ -2,8 +2,10 @@
 //! (`tests/released`), and leaves a newer version's bank untouched.
 
 mod profile;
+mod written_work;
 
 pub(crate) use profile::*;
+pub(crate) use written_work::*;
 
 use super::banks::open_bank;
 use e2e::Page;
