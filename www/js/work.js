@@ -16,6 +16,11 @@ window.raftbankWork = (() => {
   const known = new Map();
   /** Brings other tabs the versions that do not fit into localStorage. */
   const otherTabs = openChannel();
+  /**
+   * The last value of TIMES that was read. Every read of a key needs it, and it grows with each workbook.
+   * @type {{ text: string, times: Record<string, any> }}
+   */
+  let parsedTimes = { text: "{}", times: {} };
   /** Whether the last use of IndexedDB has worked. */
   let canCopy = false;
   /** @type {Promise<boolean> | undefined} The synchronisation that has not read anything yet. */
@@ -39,16 +44,19 @@ window.raftbankWork = (() => {
 
   function storedTimes() {
     try {
-      return { ...JSON.parse(localStorage.getItem(TIMES) ?? "{}") };
+      const text = localStorage.getItem(TIMES) ?? "{}";
+      if (text !== parsedTimes.text) parsedTimes = { text, times: { ...JSON.parse(text) } };
+      return parsedTimes.times;
     } catch {
       return {};
     }
   }
 
   /** @param {string} key */
-  function readLocal(key, times = storedTimes()) {
+  function readLocal(key) {
     const text = localStorage.getItem(key);
     if (text === null) return undefined;
+    const times = storedTimes();
     return parse({ ...times.histories?.[key], key, text, time: Number(times[key]) || 0 });
   }
 
@@ -86,8 +94,8 @@ window.raftbankWork = (() => {
   }
 
   /** @param {string} key */
-  function current(key, times = storedTimes()) {
-    const local = readLocal(key, times);
+  function current(key) {
+    const local = readLocal(key);
     const own = known.get(key);
     // In a tie localStorage counts, because releases up to 0.5.0 change a text and record nothing.
     if (local && own && continues(local, own)) known.set(key, local);
@@ -95,10 +103,7 @@ window.raftbankWork = (() => {
     return known.get(key);
   }
 
-  function learnLocal() {
-    const times = storedTimes();
-    for (const key of Object.keys(localStorage)) if (KEYS.test(key)) current(key, times);
-  }
+  const learnLocal = () => Object.keys(localStorage).filter((key) => KEYS.test(key)).forEach(current);
 
   /**
    * Learns the versions in both places, and returns those that IndexedDB lacks.
@@ -114,8 +119,7 @@ window.raftbankWork = (() => {
   /** Brings localStorage up to date, and returns the versions that do not fit. */
   function updateLocal() {
     learnLocal();
-    const times = storedTimes();
-    return [...known.values()].filter((version) => !holds(readLocal(version.key, times), version) && !writeLocal(version));
+    return [...known.values()].filter((version) => !holds(readLocal(version.key), version) && !writeLocal(version));
   }
 
   /**

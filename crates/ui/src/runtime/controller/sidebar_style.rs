@@ -65,6 +65,8 @@ impl SidebarStyle {
         let is_brief =
             guide.is_none() && attacks.is_some_and(|attacks| attacks.extent != Extent::List);
         let is_ending = matches!(page.sidebar, Sidebar::Ending(_));
+        let can_skip =
+            step.and(page.marking.as_ref()).is_some_and(|marking| marking.skip.is_some());
         let is_unfinished = |state| matches!(state, RowState::Current | RowState::Failed);
 
         let parts = [
@@ -72,11 +74,7 @@ impl SidebarStyle {
             ("has-alarm", tone == Some(Tone::Alarm)),
             ("has-success", tone == Some(Tone::Done)),
             ("has-question", step.is_some_and(|step| step.question.is_some())),
-            (
-                "awaits-answer",
-                step.is_some()
-                    && page.marking.as_ref().is_some_and(|marking| marking.skip.is_some()),
-            ),
+            ("awaits-answer", can_skip || matches!(page.sidebar, Sidebar::WhoseWork(_))),
             ("has-steps", step.is_some_and(|step| step.footer.steps.is_some())),
             ("has-counters", narration.is_some_and(has_counters)),
             ("has-offer", narration.is_some_and(has_offer)),
