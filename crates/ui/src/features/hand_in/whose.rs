@@ -35,13 +35,6 @@ pub(crate) struct Choice {
 impl WhoseWork {
     /// Asks before a lesson or the hand-in. `close` is the command that leaves it unanswered.
     pub(crate) fn of_visit(workbooks: &[WorkbookStore], now_seconds: u64, close: Command) -> Self {
-        let choice = |store: &WorkbookStore| {
-            let label = match store.name().as_str() {
-                "" => "Continue the unnamed work".to_owned(),
-                name => format!("Continue as {name}"),
-            };
-            Choice::new(store, label, now_seconds)
-        };
         Self {
             title: Title::new(Tone::Name, "Homework").closed_by(close),
             headline: match workbooks {
@@ -51,7 +44,7 @@ impl WhoseWork {
             explanation:
                 "Continue only work that you did yourself. If you begin your own, the rest is kept."
                     .to_owned(),
-            choices: workbooks.iter().map(choice).collect(),
+            choices: choices(workbooks, "Continue the unnamed work", "Continue as", now_seconds),
             begin: "Begin my own",
             asks_for_name: true,
         }
@@ -63,13 +56,6 @@ impl WhoseWork {
         workbooks: &[WorkbookStore],
         now_seconds: u64,
     ) -> Self {
-        let choice = |store: &WorkbookStore| {
-            let label = match store.name().as_str() {
-                "" => "Merge with the unnamed work".to_owned(),
-                name => format!("Merge with the work of {name}"),
-            };
-            Choice::new(store, label, now_seconds)
-        };
         Self {
             title: Title::new(Tone::Name, "Homework").closed_by(Command::Show(None)),
             headline: "This browser has other work. Is that yours too?",
@@ -79,11 +65,33 @@ impl WhoseWork {
                 contents(link.records()),
                 link.name
             ),
-            choices: workbooks.iter().map(choice).collect(),
+            choices: choices(
+                workbooks,
+                "Merge with the unnamed work",
+                "Merge with the work of",
+                now_seconds,
+            ),
             begin: "Restore only the link",
             asks_for_name: false,
         }
     }
+}
+
+/// Offers each workbook, with the label `unnamed`, or with its owner's name after `before_name`.
+fn choices(
+    workbooks: &[WorkbookStore],
+    unnamed: &str,
+    before_name: &str,
+    now_seconds: u64,
+) -> Vec<Choice> {
+    let choice = |store: &WorkbookStore| {
+        let label = match store.name().as_str() {
+            "" => unnamed.to_owned(),
+            name => format!("{before_name} {name}"),
+        };
+        Choice::new(store, label, now_seconds)
+    };
+    workbooks.iter().map(choice).collect()
 }
 
 impl Choice {

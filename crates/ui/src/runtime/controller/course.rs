@@ -152,8 +152,7 @@ impl Controller {
     /// Plays the editor's text, and opens Share in it. If it fails, the editor says why.
     pub(super) fn share_text(&mut self, text: &str) {
         self.session.expect_import();
-        self.lessons.written_text = Some(text.into());
-        self.open_scenario(text, TextOrigin::Written, None, Start::Sharing);
+        self.open_written(text, Start::Sharing);
     }
 
     /// Writes the run as a scenario, for Learn's editor.

@@ -85,9 +85,8 @@ impl Controller {
     /// its key to nobody but its author.
     pub(crate) fn withholds_key(&self) -> bool {
         self.lesson().is_some_and(|player| {
-            let is_unknown =
-                self.homework.turn == Turn::Undecided || self.homework.is_lesson_outdated;
-            let is_open = |first: &Option<FirstAnswer>| first.is_none() || is_unknown;
+            // The answers in the open workbook may be another student's.
+            let is_open = |first: &Option<FirstAnswer>| first.is_none() || !self.is_recording();
             self.is_own_work()
                 && self.lessons.written_text.as_ref() != Some(&player.text)
                 && self.first_answers(player).iter().any(is_open)
@@ -131,8 +130,9 @@ impl Controller {
         if player.is_homework() && (record.work.solution.is_some() || has_no_task) {
             self.claim_workbook();
             self.keep_work(&[record]);
+        } else {
+            self.sync_homework();
         }
-        self.sync_homework();
         if let (Some(lesson), Some(player)) =
             (lesson, self.lesson().filter(|_| self.is_recording()))
         {

@@ -97,8 +97,13 @@ pub(super) enum AfterReplay {
 impl Controller {
     /// Starts loading a scenario at a step. An invalid scenario changes nothing.
     pub(crate) fn begin_scenario(&mut self, text: &str, step: usize) {
+        self.open_written(text, Start::At(step));
+    }
+
+    /// Opens a text that the visitor has at hand, and whose answers they may therefore see.
+    pub(super) fn open_written(&mut self, text: &str, start: Start) {
         self.lessons.written_text = Some(text.into());
-        self.open_scenario(text, TextOrigin::Written, None, Start::At(step));
+        self.open_scenario(text, TextOrigin::Written, None, start);
     }
 
     /// Like [`Self::begin_scenario`]. Without a `source`, the scenario is not part of the course.
