@@ -55,7 +55,9 @@ fn list_files(folder: &Path, prefix: &str, files: &mut Vec<String>) -> io::Resul
 
 /// Builds the page by running xtask in a second cargo, and returns its folder.
 fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
-    for source in ["src", "crates", "www", "xtask", "index.html", "Cargo.toml", "Cargo.lock"] {
+    for source in
+        ["src", "crates", "tools", "www", "xtask", "index.html", "Cargo.toml", "Cargo.lock"]
+    {
         println!("cargo::rerun-if-changed={source}");
     }
     let site = out.join("site");

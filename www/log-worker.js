@@ -1,4 +1,4 @@
-// The Web Worker that reads logs: see crates/log-worker. It runs a second instance of the tools' module.
+// The Web Worker that reads logs: see tools/log-worker. It runs a second instance of the tools' module.
 //
 // It takes one request and posts numbers from 0 to 1 as it goes, then the reply's bytes or a sentence
 // that says what went wrong. The page ends it, which is the only way to free its memory.

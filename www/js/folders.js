@@ -1,4 +1,4 @@
-// Walks the folders that are dropped on Grade homework. See crates/tools/src/grade/component/files.rs.
+// Walks the folders that are dropped on Grade homework. See tools/pages/src/grade/component/files.rs.
 window.raftbankDroppedFiles = async (transfer, limit) => {
   /** @typedef {[path: string, file?: File]} Found A path has no file if it could not be read. */
 

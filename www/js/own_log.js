@@ -1,5 +1,5 @@
 // The files of somebody's own Raft: keeps them, has them read, and takes them over from the command
-// line. See crates/tools/src/log_viewer.
+// line. See tools/pages/src/log_viewer.
 //
 // The logs of `--open` stay in memory. The program takes a new port each time, and so a new storage,
 // where no later visit could delete a copy. Only their token is stored, to fetch them after a reload.

@@ -52,7 +52,7 @@ fn nobody_compiles_what_they_did_not_come_for() {
 #[test]
 fn the_page_keeps_its_layers() {
     check("crates/ui/src", Part::Page);
-    check("crates/tools/src", Part::Tools);
+    check("tools/pages/src", Part::Tools);
 }
 
 #[test]

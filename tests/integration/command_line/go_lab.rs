@@ -256,7 +256,7 @@ fn a_missing_go_or_lab_is_named() {
 #[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn our_go_passes_gofmt_and_vet() {
     let lab = Lab::new();
-    let ours = Path::new(ROOT).join("crates/tester/go");
+    let ours = Path::new(ROOT).join("tools/tester/go");
     assert_eq!(printed(Command::new("gofmt").arg("-l").args([&ours, &lab.path("src")]), 0), "");
     lab.write("src/instrument/main.go", raftbank_tester::go_lab::INSTRUMENTER);
     lab.write("src/labrpc/recorder.go", raftbank_tester::go_lab::RECORDER);

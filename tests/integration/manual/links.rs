@@ -8,7 +8,8 @@ use std::path::Path;
 fn every_link_between_pages_leads_to_a_file_and_a_heading() {
     let root = Path::new(ROOT);
     let docs = fs::read_dir(root.join("docs")).unwrap().map(|entry| entry.unwrap().path());
-    let crates = fs::read_dir(root.join("crates")).unwrap();
+    let crates = ["crates", "tools"].map(|folder| fs::read_dir(root.join(folder)).unwrap());
+    let crates = crates.into_iter().flatten();
     let readmes = crates.map(|entry| entry.unwrap().path().join("README.md"));
     let others = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "crates/README.md"];
     let docs = docs.filter(|path| path.extension().is_some_and(|ending| ending == "md"));

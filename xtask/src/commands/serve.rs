@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 
-const FOLDERS: [&str; 3] = ["src", "crates", "www"];
+const FOLDERS: [&str; 4] = ["src", "crates", "tools", "www"];
 const FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 
 /// Changes that follow each other within this time cause one build.

@@ -1,4 +1,4 @@
-//! Minifies a stylesheet for publication. The build script of `crates/tools` includes this file too.
+//! Minifies a stylesheet for publication. The build script of `tools/pages` includes this file too.
 //!
 //! It drops only what no browser reads: comments, most white space, and the zero in `0.5`. Rules and
 //! values stay as they are written, so the published page behaves like one that Trunk serves.

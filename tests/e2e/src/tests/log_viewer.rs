@@ -221,7 +221,7 @@ pub(crate) async fn a_tests_failure_is_drawn(page: &Page) {
     if cfg!(unix)
         && let Some(program) = env::var_os("RAFTBANK_PROGRAM")
     {
-        let node = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/tester/starters/node.mjs");
+        let node = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tools/tester/starters/node.mjs");
         // `raftbank` runs without PATH, so that it finds no browser to open. Only `node` gets one.
         let path = format!("PATH={}", env::var("PATH").unwrap_or_default());
         let arguments = ["test", "--lockstep", "--open", "--", "/usr/bin/env", &path, "node", node];

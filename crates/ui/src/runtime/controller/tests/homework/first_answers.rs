@@ -77,7 +77,7 @@ fn lessons_with_the_same_questions_share_no_answer_and_an_old_one_goes_to_the_fi
 
 #[test]
 fn the_right_answers_that_a_release_stored_are_right_in_every_lesson() {
-    let released = include_str!("../../../../../../grade/src/tests/answer_keys.txt");
+    let released = include_str!("../../../../../../../tests/data/grade/answer_keys.txt");
     let (mut answers, mut progress, mut expected) = (String::new(), String::new(), Vec::new());
     for (entry, line) in
         LIBRARY.iter().zip(released.lines()).filter(|(_, line)| !line.contains("[]"))

@@ -7,7 +7,7 @@ use raftbank_engine::scenario::library::LIBRARY;
 
 /// For each lesson as 0.4.0 has it: the fingerprint of its questions, the right answers and, for a
 /// challenge, the time and the step at which it starts.
-const KEYS: &str = include_str!("answer_keys.txt");
+const KEYS: &str = include_str!("../../../../tests/data/grade/answer_keys.txt");
 
 #[test]
 fn every_lesson_keeps_the_marks_of_its_old_answers_and_its_start() {

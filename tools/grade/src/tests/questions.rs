@@ -40,8 +40,10 @@ fn a_student_counts_once_and_only_where_they_got_to() {
 
 #[test]
 fn an_old_answer_counts_for_its_option_although_that_has_moved() {
-    let line =
-        include_str!("answer_keys.txt").lines().find(|line| line.starts_with("snapshots")).unwrap();
+    let line = include_str!("../../../../tests/data/grade/answer_keys.txt")
+        .lines()
+        .find(|line| line.starts_with("snapshots"))
+        .unwrap();
     let mut work = of_course("snapshots");
     work.questions = line.split(' ').nth(1).unwrap().to_owned();
     work.answers = vec![Some(0)];
