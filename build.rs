@@ -9,13 +9,8 @@ use std::{env, fs, io};
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
-    // The clone's flags reach neither rustdoc nor doctests, but this does. See Cargo.toml.
-    println!("cargo::rustc-check-cfg=cfg(has_ui)");
-    if cfg!(feature = "ui") || env::var_os("CARGO_CFG_RAFTBANK_WITHOUT_UI").is_none() {
-        println!("cargo::rustc-cfg=has_ui");
-    }
 
-    // The rest is only for a native program that embeds the page.
+    // Only a native program embeds the page.
     if !cfg!(feature = "page") || env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
         return Ok(());
     }

@@ -10,9 +10,9 @@ mod memory;
 #[allow(clippy::disallowed_types, reason = "it measures real time")]
 mod native {
     use super::memory;
+    use raftbank::scenario::payment_file::{self, MAX_PAYMENTS};
     use raftbank::scenario::{Scenario, play_exactly};
     use raftbank::sim::Config;
-    use raftbank_engine::payment_file::{self, MAX_PAYMENTS};
     use std::time::Instant;
 
     const ROUNDS: usize = 3;

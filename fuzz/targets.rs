@@ -45,7 +45,6 @@ fn line(bytes: &[u8]) {
     }
     assert_eq!(prose::plain(&text).replace('*', ""), text.replace('*', ""));
     let _ = (text.parse::<Key>(), text.parse::<Mark>(), raftbank::bank::history::parse(&text));
-    let _ = raftbank::ui::features::learn::progress::Progress::parse(&text);
 }
 
 fn run(bytes: &[u8]) {

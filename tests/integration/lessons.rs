@@ -22,7 +22,7 @@ const ADDRESS_LENGTH: usize = 200;
 
 /// Returns the folder of the library's files.
 fn library() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/scenario/library")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/scenario/src/library")
 }
 
 pub(crate) fn scenario(entry: &Entry) -> Scenario {

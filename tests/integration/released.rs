@@ -8,8 +8,6 @@ mod change;
 mod command_line;
 mod saved_banks;
 mod stored_names;
-#[path = "../released/fa2ac1b/ui_paths.rs"]
-mod ui_paths_fa2ac1b;
 
 use raftbank::base::verdict::Verdict;
 use raftbank::base::{Revision, Time};

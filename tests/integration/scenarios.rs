@@ -92,13 +92,12 @@ fn difference(expected: &str, actual: &str) -> String {
 
 fn scenario_files() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let entries =
-        ["tests/data/scenarios", "tests/data/why", "crates/engine/src/scenario/library/archive"]
-            .map(|folder| {
-                let entries =
-                    fs::read_dir(root.join(folder)).expect("the scenarios' folder can be read");
-                entries.map(|entry| entry.expect("the scenarios' folder can be read").path())
-            });
+    let entries = ["tests/data/scenarios", "tests/data/why", "crates/scenario/src/library/archive"]
+        .map(|folder| {
+            let entries =
+                fs::read_dir(root.join(folder)).expect("the scenarios' folder can be read");
+            entries.map(|entry| entry.expect("the scenarios' folder can be read").path())
+        });
     let paths = entries.into_iter().flatten();
     let mut files: Vec<PathBuf> =
         paths.filter(|path| path.extension().is_some_and(|end| end == "txt")).collect();

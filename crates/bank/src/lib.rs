@@ -7,7 +7,7 @@ pub mod chain;
 pub mod channel;
 pub mod client;
 pub mod disk;
-mod legacy;
+pub mod legacy;
 pub mod server;
 pub mod sign;
 mod text;

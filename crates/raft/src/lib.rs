@@ -101,9 +101,7 @@
 //! - A removed server that never learns that its removal is committed keeps starting pre-votes, which
 //!   fail.
 
-// Items that only the Raftbank simulator needs are marked `cfg_attr(doc, doc(hidden), deprecated)`.
-// That leaves them out of this crate's documentation without giving any caller a warning.
-// For a struct, mark the re-export: a hidden definition gets no auto traits in the docs.
+// Items that only the Raftbank simulator needs are marked `doc(hidden)`.
 
 pub mod base;
 mod check_quorum;
@@ -144,8 +142,6 @@ pub use error::{
     ChangeRefused, CompactError, NotLeader, ProposeError, StartError, TransferRefused,
     TryProposeError,
 };
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
-pub use legacy::Conflict;
 pub use log::{Log, Position};
 pub use message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, InstallSnapshot, InstallSnapshotReply,

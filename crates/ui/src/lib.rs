@@ -12,7 +12,7 @@
 //! | [`runtime`] | the session and the controller, which are plain Rust, and the driver that runs them in a browser |
 //! | `app` | the root component and `window.raftbank` |
 //!
-//! `compat` stands beside them, and holds what exists only for earlier releases.
+//! `legacy` stands beside them, and reads what earlier releases left in the browser.
 //!
 //! Data flows one way. A component sends a [`Command`](model::command::Command) and decides nothing.
 //! The runtime, which owns the simulation, executes it. Pure functions then build new view models,
@@ -27,9 +27,8 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod app;
-#[doc(hidden)]
-pub mod compat;
 pub mod features;
+mod legacy;
 pub mod model;
 pub mod platform;
 mod runtime;

@@ -1,7 +1,7 @@
 //! Helpers for the unit tests of the UI: building simulations and driving them.
 
 use raftbank_bank::base::{Rules, Span, Time};
-use raftbank_engine::scenario::{Scenario, parse_action, prepare_exactly};
+use raftbank_scenario::{Scenario, parse_action, prepare_exactly};
 use raftbank_sim::sim::history::{Branches, History};
 use raftbank_sim::sim::{Config, Disks, Run, Simulation, swarm};
 

@@ -63,7 +63,6 @@ mod ground_truth;
 mod handover;
 mod lag;
 mod leader;
-mod legacy;
 mod links;
 mod loss;
 mod lost_request;
@@ -92,8 +91,6 @@ pub use answer::{Answer, Claim, Leg, Reason, Remedy, Stage};
 pub use block::will_or_may;
 pub use delivery::{Decision, Delivery, DeliveryOutcome, Handling, delivery};
 pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
-
-pub use crate::legacy::*;
 
 pub use progress::{BlockFate, Milestone, MinedBlock, RequestProgress, progress};
 pub use question::Question;

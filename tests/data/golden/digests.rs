@@ -4,11 +4,11 @@
 //! The native and the browser test both compare with them. The digests hash event data on the current
 //! engine revision, so they change when the engine's behaviour does, but not with its wording.
 
-use raftbank_engine::base::{Endpoint, Hash, Index, ServerId, Term};
-use raftbank_engine::scenario::{Scenario, prepare_exactly};
-use raftbank_engine::sign::{BlockId, Keyring, Signer, Text, Verifier};
-use raftbank_engine::sim::Replay;
+use raftbank_bank::base::{Endpoint, Hash, Index, ServerId, Term};
+use raftbank_bank::sign::{BlockId, Keyring, Signer, Text, Verifier};
 use raftbank_nakamoto::{Comparison, Race, RaceSettings, Settings};
+use raftbank_scenario::{Scenario, prepare_exactly};
+use raftbank_sim::sim::Replay;
 
 /// Swarm seeds, each with the digest of all events of its run.
 pub(super) const DIGESTS: [(u64, &str); 4] = [

@@ -22,8 +22,7 @@ fn the_bank_and_the_simulation_keep_their_layers() {
 fn dependencies(package: &str, target: &str) -> Vec<String> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["tree", "--locked", "--edges=normal", "--prefix=none", "--package", package]);
-    // These flags would replace the clone's own.
-    cargo.args(["--target", target]).env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
+    cargo.args(["--target", target]);
     let output = cargo.output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let tree = String::from_utf8(output.stdout).unwrap();

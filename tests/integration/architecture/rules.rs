@@ -35,8 +35,7 @@ const ENGINE: &[(&str, &str)] = &[
 const EVERYWHERE: [&str; 2] = ["base", "legacy"];
 
 /// The layers of the page. Each imports only from those before it.
-const PAGE: [&str; 8] =
-    ["platform", "text", "widgets", "model", "features", "runtime", "app", "compat"];
+const PAGE: [&str; 7] = ["platform", "text", "widgets", "model", "features", "runtime", "app"];
 
 /// Path prefixes of the files that may use browser crates, besides components. The page's other
 /// files are tested natively.
@@ -123,12 +122,11 @@ fn as_one_crate(tokens: &[Token]) -> Vec<Token> {
     tokens.iter().enumerate().flat_map(respell).collect()
 }
 
-/// Checks a file of the page. Test files may import from any layer, but only `compat` may use the
-/// paths of earlier releases. The readers of their data, and what public fields name, are open to all.
+/// Checks a file of the page. Test files may import from any layer, and `legacy` stands beside the layers.
 fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
     let layer = |name: &str| PAGE.iter().position(|layer| *layer == name);
     let module = module_of(file);
-    let Some(own) = module.first().filter(|own| *own != "compat") else { return Vec::new() };
+    let Some(own) = module.first().filter(|own| *own != "legacy") else { return Vec::new() };
     let is_test = is_test(&module);
     if !is_test && layer(own).is_none() {
         return vec![(1, format!("no layer is known for the module '{own}'"))];
@@ -138,11 +136,6 @@ fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
         let segments: Vec<&str> = path.segments.iter().map(String::as_str).collect();
         let message = match segments[..] {
             [] | ["*"] => "the whole crate is imported: name the layer".to_owned(),
-            ["compat", "stored" | "kept", ..] => return None,
-            ["compat", ..] => {
-                "compat holds the paths of an earlier release: import from the item's layer"
-                    .to_owned()
-            }
             _ if is_test => return None,
             [name, ..] if layer(name) > layer(own) => format!("{own} must not import {name}"),
             ["runtime", "driver", ..] if in_session => "session must not import driver".to_owned(),
@@ -300,7 +293,7 @@ mod tests {
             ("ui/features/diagram/cluster.rs", "use crate::scenario::Library;"),
             ("ui/runtime/driver/mod.rs", "use super::session::Session;"),
             ("ui/text/tests.rs", "use crate::{features::lab, testing};"),
-            ("ui/compat/dock.rs", "pub use crate::compat::kit;"),
+            ("ui/model/drafts.rs", "use crate::legacy;"),
         ] {
             assert_eq!(violations(file, source), Vec::<String>::new());
         }
@@ -335,8 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_of_an_earlier_release_is_rejected() {
-        assert_rejected("ui/app/mod.rs", "use crate::compat::kit;", "an earlier release");
+    fn an_import_of_the_whole_crate_is_rejected() {
         assert_rejected("ui/model/mod.rs", "use crate::*;", "name the layer");
         assert_rejected("ui/model/mod.rs", "use crate as ui;", "name the layer");
     }

@@ -10,7 +10,7 @@ use test_effort::effort;
 
 fn sample(parser: &str) -> &'static str {
     match parser {
-        "scenario" => include_str!("../../../crates/engine/src/scenario/library/tour.txt"),
+        "scenario" => include_str!("../../../crates/scenario/src/library/tour.txt"),
         "line" => "link S1 -> S2 delay=200ms-500ms loss=10%",
         "run" => include_str!("../../released/bef1916/faults.run.json"),
         "link" => include_str!("../../released/fa2ac1b/faults.link"),

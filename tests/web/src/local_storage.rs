@@ -1,6 +1,6 @@
 //! Tests the `localStorage` disk in a real browser.
 
-use raftbank_engine::disk::{
+use raftbank_bank::disk::{
     Disk, DiskError, LocalStorageDisk, MemoryDisk, Partial, Write, layout, record,
 };
 use wasm_bindgen_test::wasm_bindgen_test;

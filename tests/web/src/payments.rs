@@ -1,7 +1,7 @@
 //! The payments reader in the browser, where it uses the browser's tables of Unicode. Such cases
 //! run natively in `payment_file::tests`.
 
-use raftbank_engine::payment_file::read;
+use raftbank_scenario::payment_file::read;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]

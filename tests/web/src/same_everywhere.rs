@@ -4,7 +4,7 @@
 #[path = "../../data/golden/digests.rs"]
 mod digests;
 
-use raftbank_engine::sim::swarm;
+use raftbank_sim::sim::swarm;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]

@@ -1,7 +1,7 @@
 //! The reasons why work cannot be graded.
 
 use crate::DecodeError;
-use raftbank_engine::scenario::{HandInError, ScenarioError, SubmissionError};
+use raftbank_scenario::{HandInError, ScenarioError, SubmissionError};
 use raftbank_sim::sim::run::link::LinkError;
 
 /// The reason why a link, or one lesson in it, cannot be graded.

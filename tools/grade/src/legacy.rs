@@ -4,7 +4,7 @@
 //! so for one that was opened as a file. A link to a lesson's text also keeps that text once the
 //! course's is reworded, and so do the answers to it.
 
-use raftbank_engine::scenario::library::{self, Entry};
+use raftbank_scenario::library::{self, Entry};
 
 /// Returns the lesson whose text once had this fingerprint.
 pub(crate) fn lesson_with_former_text(fingerprint: &str) -> Option<&'static Entry> {

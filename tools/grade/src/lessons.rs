@@ -6,8 +6,8 @@ use crate::task::{Finished, Playing, Solving, Task};
 use crate::work::{Lesson, Work};
 use crate::{Entry, GradeError, Verdict, cost, legacy};
 use raftbank_bank::base::{Hash, Revision};
-use raftbank_engine::scenario::library::LIBRARY;
-use raftbank_engine::scenario::{Difference, Scenario, Submission, SubmissionError};
+use raftbank_scenario::library::LIBRARY;
+use raftbank_scenario::{Difference, Scenario, Submission, SubmissionError};
 use std::collections::{BTreeMap, btree_map};
 use std::rc::Rc;
 
@@ -96,7 +96,7 @@ impl Lessons {
 
     /// Replays the solution of `work`, whose JSON has this digest, and returns the verdict with the
     /// engine revision that gave it. That is the verdict of
-    /// [`Regrading`](raftbank_engine::scenario::Regrading), but the jobs are shared and limited.
+    /// [`Regrading`](raftbank_scenario::Regrading), but the jobs are shared and limited.
     pub(crate) fn solve(
         &mut self,
         work: &Work,

@@ -72,8 +72,8 @@ pub use error::GradeError;
 #[doc(hidden)]
 pub use file::{HEAD_BYTES, bytes_needed, read_needed};
 pub use questions::QuestionTally;
-pub use raftbank_engine::scenario::Mark;
-pub use raftbank_engine::scenario::library::Entry;
+pub use raftbank_scenario::Mark;
+pub use raftbank_scenario::library::Entry;
 #[doc(hidden)]
 pub use read::{count_links, hides_work, homework_json};
 #[cfg(not(target_arch = "wasm32"))]

@@ -6,7 +6,7 @@ use crate::task::Task;
 use crate::work::{Contents, Lesson, Rejected, Work};
 use crate::{Entry, GradeError, GradedLesson, Verdict};
 use raftbank_bank::base::{Hash, Revision};
-use raftbank_engine::scenario::FirstAnswer;
+use raftbank_scenario::FirstAnswer;
 use std::collections::VecDeque;
 use std::fmt::Display;
 use std::sync::Arc;

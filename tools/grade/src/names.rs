@@ -7,7 +7,7 @@
 //! | anywhere in the class | `Dev O'Hara`, `dev o’hara` | [`key`] |
 //! | from one account, address or student number | `Chloé Nguyễn`, `Nguyen, Chloe` | [`loose_key`] |
 
-use raftbank_engine::scenario::HandIn;
+use raftbank_scenario::HandIn;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 

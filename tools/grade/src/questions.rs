@@ -3,7 +3,7 @@
 use crate::merge::{self, MergedRow};
 use crate::row::{course_order, one_line};
 use crate::{GradedLesson, Mark, Row, students};
-use raftbank_engine::scenario::{FirstAnswer, PreparedLesson, Question, prose};
+use raftbank_scenario::{FirstAnswer, PreparedLesson, Question, prose};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -6,7 +6,7 @@ use crate::merge::{self, MergedRow};
 use crate::row::{LessonId, Totals};
 use crate::students::{self, Namesakes};
 use crate::work::Link;
-use raftbank_engine::scenario::FirstAnswer;
+use raftbank_scenario::FirstAnswer;
 use raftbank_text::{count, list};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -4,7 +4,7 @@ use crate::lessons::Lessons;
 use crate::work::Lesson;
 use crate::{GradeError, row};
 use raftbank_bank::base::Revision;
-use raftbank_engine::scenario::{Grade, Regrading, Scenario, Submission};
+use raftbank_scenario::{Grade, Regrading, Scenario, Submission};
 
 /// A replayed solution.
 #[derive(Clone, Debug)]

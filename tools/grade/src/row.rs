@@ -3,8 +3,8 @@
 use crate::questions::Quiz;
 use crate::read::SENDER;
 use raftbank_bank::base::{Hash, Revision, Time};
-use raftbank_engine::scenario::library::{LIBRARY, core_path};
-use raftbank_engine::scenario::{FirstAnswer, Mark};
+use raftbank_scenario::library::{LIBRARY, core_path};
+use raftbank_scenario::{FirstAnswer, Mark};
 use raftbank_text::{count, time};
 use std::sync::Arc;
 

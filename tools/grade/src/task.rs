@@ -6,7 +6,7 @@ use crate::cost::{self, Meter};
 use crate::questions::Quiz;
 use crate::{Entry, GradeError, Verdict};
 use raftbank_bank::base::{Hash, Revision};
-use raftbank_engine::scenario::{
+use raftbank_scenario::{
     AnswerKey, Difference, Grading, Preparation, Scenario, Statement, Submission, SubmissionError,
     TextOrigin,
 };

@@ -5,7 +5,7 @@
 
 use crate::{Entry, GradeError, code};
 use raftbank_bank::base::{Revision, quote};
-use raftbank_engine::scenario::{
+use raftbank_scenario::{
     FirstAnswer, HandIn, HomeworkParts, LessonSource, LessonWork, MalformedWork, Submission,
     library,
 };

@@ -46,7 +46,6 @@ mod duration;
 mod errors;
 mod event;
 mod format;
-mod legacy;
 mod log;
 mod property;
 mod read;
@@ -75,8 +74,6 @@ pub use read::names::MAX_SERVERS;
 pub use read::time::Timestamp;
 pub use read::{FAULTS_KEPT, FileSet, MAX_BYTES, Options, Reader, Shape, TimeZone};
 pub use view::{Moment, Replay, ServerFacts};
-
-pub use crate::legacy::*;
 
 use checker::Checkers;
 use diagram::DiagramBuilder;

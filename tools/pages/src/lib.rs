@@ -16,8 +16,6 @@ pub mod change;
 mod grade;
 pub mod lab;
 pub mod log_viewer;
-#[doc(hidden)]
-pub mod own_raft;
 #[cfg(target_arch = "wasm32")]
 pub mod root;
 #[cfg(target_arch = "wasm32")]

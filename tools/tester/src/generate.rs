@@ -12,7 +12,7 @@
 use crate::checker::Report;
 use crate::plan::{Action, Format, Item, MAX_DELAY_MS, Plan, Target, Trigger};
 use crate::protocol::{Node, Operation};
-use raftbank_engine::base::random::{Rng, stream};
+use raftbank_bank::base::random::{Rng, stream};
 use rand::RngExt;
 use rand::seq::{IndexedRandom, IteratorRandom};
 

@@ -3,7 +3,7 @@
 //! Each item ends by itself and may name nodes by their roles, so any part of the list is a plan too.
 
 use crate::protocol::{Node, Operation};
-use raftbank_engine::base::MAX_SERVERS;
+use raftbank_bank::base::MAX_SERVERS;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::RangeInclusive;

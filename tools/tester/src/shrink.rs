@@ -5,7 +5,7 @@
 //! candidate gets several attempts, with other delays on the links.
 
 use crate::plan::Plan;
-use raftbank_engine::sim::shrink::ddmin;
+use raftbank_sim::sim::shrink::ddmin;
 
 /// The attempts for each candidate, round by round.
 const ATTEMPTS: [u64; 4] = [1, 3, 6, 12];

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 pub(crate) const FILE: &str = "lessons.json";
 
 /// The folder with one file for each lesson.
-const LIBRARY: &str = "crates/engine/src/scenario/library";
+const LIBRARY: &str = "crates/scenario/src/library";
 
 /// Writes the bundle into Trunk's staging folder.
 pub(crate) fn for_trunk(build_env: &BuildEnv) -> Result<()> {

@@ -10,7 +10,7 @@
 //!
 //! A saved bank reads its history again at each start, so the meaning of a text must never change.
 //! Earlier releases stored whatever was typed, and [`parse`] still reads that as they did. What people
-//! write today is read by `payment_file` in `raftbank-engine`, and stored by [`write()`].
+//! write today is read by `payment_file` in `raftbank-scenario`, and stored by [`write()`].
 
 use super::{AmountError, Ledger, Refusal};
 use crate::base::{AccountId, MAX_CLIENTS};

@@ -3,15 +3,12 @@
 
 pub mod base64url;
 pub mod exact;
-mod fields;
 mod id;
 #[doc(hidden)]
 pub mod json;
 mod quote;
 pub mod verdict;
 
-pub use crate::legacy::sort;
-pub use fields::Fields;
 pub use id::{AccountId, ClientId, Endpoint, MAX_CLIENTS, MessageId};
 pub use quote::quote;
 pub use raftbank_raft::base::*;

@@ -9,7 +9,6 @@
 
 use super::{Block, Body, Candidate, Header, Miner};
 use crate::bank::{Ledger, Transaction};
-pub use crate::legacy::chain::forge::*;
 use std::collections::VecDeque;
 
 /// Replaces the transaction at `position` and keeps the header, so the body root no longer matches.

@@ -25,7 +25,6 @@
 
 use super::{Disk, DiskError, MemoryDisk, Write};
 use crate::base::Set;
-pub use crate::legacy::disk::journal::*;
 use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;

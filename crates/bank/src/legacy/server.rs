@@ -5,9 +5,10 @@
 //! shape is an empty type that reads the JSON fields one by one, as those releases did, only to
 //! produce their message.
 
+use super::Fields;
 use crate::bank::{self, Outcome};
 use crate::base::{
-    AccountId, Change, ClientId, Fields, Hash, Index, Map, Membership, Rules, ServerId, Term,
+    AccountId, Change, ClientId, Hash, Index, Map, Membership, Rules, ServerId, Term,
 };
 use crate::chain;
 use crate::disk::record::{self, RecordError};
@@ -60,8 +61,7 @@ macro_rules! shapes {
                 $(fields.take::<$type>(stringify!($field))?;)*
                 $(fields.or(stringify!($optional), <$other>::default())?;)*
                 fields.end(())?;
-                // Only the type's own validation is left. Parsing a text needs no second copy of
-                // its deserializer in the page's download, as `Fields::parse` would.
+                // Only the type's own validation is left.
                 let real = serde_json::from_str::<$real>(&all.to_json());
                 real.map(|_| Self).map_err(|error| error.to_string())
             }

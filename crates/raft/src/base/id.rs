@@ -6,7 +6,7 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Largest cluster size of the Raftbank simulator. Raft itself supports [`MAX_MEMBERS`].
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+#[doc(hidden)]
 pub const MAX_SERVERS: u8 = 9;
 
 /// Largest server number, and so the largest cluster size, that the Raft core supports.
@@ -64,7 +64,7 @@ impl ServerId {
     }
 
     /// Parses the name of a server of the Raftbank simulator, `S1` to `S9`.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     pub fn of_bank(text: &str) -> Result<Self, String> {
         let server = text.parse().ok().and_then(|id: Self| Self::new(id.number()));
         server.ok_or_else(|| format!("'{text}' is no server: write S1 to S{MAX_SERVERS}"))

@@ -120,7 +120,7 @@ impl Membership {
 
     /// Feeds the membership into a digest. Each set is prefixed with its length, so that different
     /// memberships never produce the same bytes.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     pub fn digest_into(&self, digest: &mut Digest) {
         for servers in [&self.sets.voters, &self.sets.outgoing, &self.sets.learners] {
             digest.number(servers.len() as u64);

@@ -25,13 +25,11 @@ mod set;
 mod time;
 
 #[doc(hidden)]
-pub use crate::legacy::shared_sort;
-#[doc(hidden)]
 pub use identity::Identity;
 #[doc(hidden)]
 pub use revision::{Change, Revision};
 
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+#[doc(hidden)]
 pub use hash::{Digest, Hash};
 pub use id::{Index, InvalidServerId, MAX_MEMBERS, MAX_SERVERS, ServerId, Term};
 pub use map::{Entry, Iter, Map};

@@ -43,15 +43,15 @@ impl TryRng for Rng {
 }
 
 /// A probability in parts per million, so that no outcome depends on floating point.
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+#[doc(hidden)]
 pub type Ppm = u32;
 
 /// A probability of 1.
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+#[doc(hidden)]
 pub const CERTAIN: Ppm = 1_000_000;
 
 /// Formats a probability without rounding, as in `5%` or `0.25%`.
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+#[doc(hidden)]
 pub fn percent(rate: Ppm) -> String {
     let one_percent = CERTAIN / 100;
     let digits = format!("{}.{:04}", rate / one_percent, rate % one_percent);
@@ -70,7 +70,7 @@ pub fn stream(seed: u64, user: &str) -> Rng {
 
 /// Returns true with probability `chance`. It always takes one draw, so that changing a probability
 /// does not shift later draws.
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+#[doc(hidden)]
 pub fn happens(rng: &mut Rng, chance: Ppm) -> bool {
     rng.random_range(0..CERTAIN) < chance
 }

@@ -24,11 +24,11 @@ pub enum Rule {
     /// A follower accepts entries only if the preceding entry matches the leader's.
     AppendConsistency,
     /// A vote is persisted before it is sent. The caller's storage implements this rule.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     PersistentVote,
     /// Entries are persisted before they are acknowledged. The caller's storage implements this
     /// rule.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     PersistentLog,
     /// A leader or candidate that sees a higher term becomes a follower.
     StepDown,
@@ -37,13 +37,13 @@ pub enum Rule {
     /// A leader confirms its leadership with a quorum before it answers a read.
     ReadConfirmation,
     /// A retried request takes effect only once.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     ExactlyOnce,
     /// A rejected request is recorded in the log before it is answered.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     ReceiptsInLog,
     /// Followers verify each block's proof of work, parent hash and results.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     Verification,
     /// A change of voters passes through a joint membership, which needs both majorities.
     JointConsensus,
@@ -53,10 +53,10 @@ pub enum Rule {
     /// leader rejects vote requests.
     CheckQuorum,
     /// A new leader first commits a block of its own term, even an empty one.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     OpeningBlock,
     /// Payments, votes, blocks and replies are signed, and every commit needs a certificate.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     Signatures,
 }
 
@@ -292,7 +292,7 @@ impl Rules {
     }
 
     /// Iterates over the rules that are on although they are off by default.
-    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
+    #[doc(hidden)]
     pub fn added(self) -> impl Iterator<Item = Rule> {
         self.switched().filter(|rule| !rule.is_on_by_default())
     }

@@ -6,15 +6,14 @@
 
 use crate::base::{Index, Term};
 use crate::{Entry, Log, Position};
-use serde::{Deserialize, Serialize};
 
 /// The point at which a follower's log differs from the leader's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Conflict {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Conflict {
     /// The term of the follower's entry at the rejected index, or `None` if its log is shorter.
-    pub term: Option<Term>,
+    term: Option<Term>,
     /// The first index of that term in the follower's log, or the index after its last entry.
-    pub index: Index,
+    index: Index,
 }
 
 impl Conflict {

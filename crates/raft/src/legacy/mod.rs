@@ -1,10 +1,8 @@
-//! Code that exists only so that the runs and programs of earlier releases keep working.
+//! The code that only the runs of earlier releases need.
 
 mod conflict;
-#[doc(hidden)]
-pub mod shared_sort;
 
-pub use conflict::Conflict;
+pub(crate) use conflict::Conflict;
 
 use crate::base::{Change, Revision, Rule, Rules};
 use crate::switches::Switches;

@@ -3,7 +3,7 @@
 //! Run files before version 3 stored objects, `{"crash":{"server":"S1"}}`, which are still read.
 
 use super::{Action, parse_action};
-use crate::legacy::sim::action_v2;
+use crate::legacy::action_v2;
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;

@@ -94,8 +94,6 @@ pub use property::Property;
 pub use rule_effect::RuleEffect;
 pub use violations::{Ruling, Violation};
 
-pub use crate::legacy::check::*;
-
 use crate::action::ActionKind;
 use crate::trace::{DiskRecord, Event, EventId, EventKind};
 use answers::{Answers, RecordedRequest};

@@ -1,10 +1,6 @@
-//! Compatibility with earlier releases: their names, run formats, behaviour and `Action` enum.
-//!
-//! The old names in `check`, `sim` and `trace` here are re-exported by the crate's public modules
-//! of the same names. The rest of the simulation does not use them.
+//! The code that only the runs of earlier releases need: their formats and their behaviour.
 
 pub(crate) mod action;
-pub(crate) mod check;
-mod fields;
-pub(crate) mod sim;
-pub(crate) mod trace;
+pub(crate) mod action_v2;
+pub(crate) mod frozen_text;
+mod repair_revision_2;

@@ -3,7 +3,7 @@
 //! A saved run carries that hash as its seal. Its [`Revision`] decides how its events are hashed.
 
 use super::{Event, encoding};
-use crate::legacy::trace::frozen_text;
+use crate::legacy::frozen_text;
 use raftbank_bank::base::{Digest, Hash, Revision};
 
 /// The first engine revision whose seals hash event data instead of event text.

@@ -28,8 +28,6 @@ pub use ring::Trace;
 
 pub use raftbank_bank::base::MessageId;
 
-pub use crate::legacy::trace::*;
-
 use crate::action::Action;
 use raftbank_bank::base::{ClientId, Endpoint, ServerId, Time};
 use raftbank_bank::channel::DropReason;

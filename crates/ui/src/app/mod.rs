@@ -28,7 +28,7 @@ use crate::features::palette::component::use_palette;
 use crate::features::race::component::{RacePage, picture};
 use crate::features::share::component as share;
 use crate::features::sidebar::component::actions;
-use crate::features::timeline::component::timeline_bar_with_note;
+use crate::features::timeline::component::timeline_bar;
 use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
 use crate::model::command::Command;
@@ -202,7 +202,7 @@ pub fn App() -> Html {
                     { workspace_view(&page.state, &page.details.views, headline, &send) }
                 }
                 if !has_steps {
-                    { timeline_bar_with_note(&page.timeline, page.playback, page.clock_note, window, &send) }
+                    { timeline_bar(&page.timeline, page.playback, page.clock_note, window, &send) }
                 }
             </main>
         }

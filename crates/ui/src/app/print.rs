@@ -1,7 +1,7 @@
 //! Renders the printout of a lesson or a moment. It is hidden on screen.
 
 use crate::features::share::print::{PrintContext, Printout, Quiz};
-use raftbank_engine::scenario::prose;
+use raftbank_scenario::prose;
 use yew::prelude::*;
 
 pub(crate) fn view(paper: &Printout) -> Html {

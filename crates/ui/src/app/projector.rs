@@ -7,7 +7,7 @@ use crate::features::timeline::component::TrackView;
 use crate::model::command::Command;
 use crate::runtime::controller::PageModel;
 use crate::widgets::Icon;
-use raftbank_engine::scenario::prose;
+use raftbank_scenario::prose;
 use yew::prelude::*;
 
 pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {

@@ -22,7 +22,7 @@ use crate::runtime::driver::{Driver, Runtime, open_run};
 use crate::runtime::session::OpenMode;
 use js_sys::{Object, Promise, Reflect};
 use raftbank_bank::base::{Span, Time};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::{Action, Simulation};
 use raftbank_text::sentence;
 use raftbank_why::{self as why, Question};

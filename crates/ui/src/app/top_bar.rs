@@ -10,7 +10,7 @@ use crate::runtime::controller::PageModel;
 use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
 use crate::widgets::press::press;
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::library::TOUR;
 use raftbank_text::{count, list, plural};
 use yew::prelude::*;
 

@@ -65,8 +65,6 @@ pub enum Command {
     HearPromise(EventId),
     /// Shows a step of checking the signatures that prove a lie. `None` ends the check.
     CheckLie(Option<usize>),
-    /// Changes the settings: the network's at once, the cluster's at the next reset.
-    Configure(Box<Config>),
     /// Restores a server's links to the other servers.
     Rejoin(ServerId),
     /// Sets or clears the page-wide selection.
@@ -147,8 +145,6 @@ pub enum Command {
     /// Tries to save a bank that lives in memory.
     KeepAgain,
     Banks(BanksCommand),
-    /// The same as `ChooseFile`, and kept for earlier callers.
-    ChooseBankFile,
     /// Reloads the page, which opens the saved bank.
     Reload,
     /// Announces that a newer version of the page is available.

@@ -11,7 +11,7 @@
 //! | `lesson` | the name of a lesson to open |
 //! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see `Lab` in `raftbank-tools` |
 //! | `change` | a script for Change Raft: see `link_code` in `raftbank-change` |
-//! | `homework` | one student's finished lessons: see [`raftbank_engine::scenario::Homework`] |
+//! | `homework` | one student's finished lessons: see [`raftbank_scenario::Homework`] |
 //! | `compare` | the protocol to compare with, with `interval`, `confirmations` and `example`: see [`crate::features::compare::CompareOptions`] |
 //! | `race` | the attacker's percentage of the hash rate, with `confirmations` |
 //! | `view` | `lecture` for a projector, `embed` for an iframe; otherwise the full page |

@@ -2,7 +2,7 @@
 
 use raftbank_bank::bank::parse_amount;
 use raftbank_bank::base::ClientId;
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Action;
 use raftbank_text::sentence;
 

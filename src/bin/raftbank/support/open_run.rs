@@ -10,10 +10,10 @@ use super::source;
 use super::terminal::Progress;
 use raftbank::base::Revision;
 use raftbank::input::{Kind, Link};
+use raftbank::scenario::payment_file;
 use raftbank::scenario::{Past, Player, Preparation, Scenario, ScenarioError, Statement, Summary};
 use raftbank::sim::{Config, Replay, Run, RunError, Simulation};
 use raftbank::trace::EventId;
-use raftbank_engine::payment_file;
 use std::error::Error;
 
 /// Simulation steps between progress updates.

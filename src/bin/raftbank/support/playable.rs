@@ -7,9 +7,9 @@ use super::source::{self, SourceError};
 use raftbank::base::quote;
 use raftbank::input::{Fragment, Kind, Link, LinkOptions};
 use raftbank::nakamoto::Example;
+use raftbank::scenario::payment_file::is_payment_file;
 use raftbank::scenario::{NoRevision, TextOrigin, library};
 use raftbank::sim::run::link::{self, LinkError};
-use raftbank_engine::payment_file::is_payment_file;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum PlayableError {

@@ -77,7 +77,7 @@ pub(crate) fn report_panics(as_json: bool) {
             }
             errln!(
                 "This build cannot go on after a panic. To shrink the run, repeat it with the same \
-                 options: cargo run --profile swarm -- swarm --seeds {seed}..{}",
+                 options: cargo run -- swarm --seeds {seed}..{}",
                 seed.saturating_add(1)
             );
             process::exit(1);

@@ -1,8 +1,8 @@
 //! Writes what each server has on its disk at the end of a run, as readable JSON.
 
 use raftbank::disk::layout::server_prefix;
+use raftbank::scenario::saved_state;
 use raftbank::sim::World;
-use raftbank_engine::saved_state;
 use raftbank_text::count;
 use std::fs::{self, File};
 use std::io::{self, Write};

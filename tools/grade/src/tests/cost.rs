@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::State;
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Stamped;
 
 /// A limit that is a few turns long, and still enough for the honest links here.

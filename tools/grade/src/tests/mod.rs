@@ -16,7 +16,7 @@ mod submissions;
 mod wordings;
 
 use crate::{Class, Row};
-use raftbank_engine::scenario::{
+use raftbank_scenario::{
     FirstAnswer, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, Submission,
     library, prepare_lesson_exactly,
 };

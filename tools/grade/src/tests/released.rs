@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::Mark;
-use raftbank_engine::scenario::AnswerKey;
-use raftbank_engine::scenario::library::LIBRARY;
+use raftbank_scenario::AnswerKey;
+use raftbank_scenario::library::LIBRARY;
 
 /// For each lesson as 0.4.0 has it: the fingerprint of its questions, the right answers and, for a
 /// challenge, the time and the step at which it starts.

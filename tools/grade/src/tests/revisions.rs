@@ -4,8 +4,8 @@
 use super::*;
 use crate::{Mark, Verdict, review};
 use raftbank_bank::base::{Revision, Span};
-use raftbank_engine::scenario::library::{Chapter, LOSE_MONEY};
-use raftbank_engine::scenario::{Grading, parse_action};
+use raftbank_scenario::library::{Chapter, LOSE_MONEY};
+use raftbank_scenario::{Grading, parse_action};
 use test_effort::effort;
 
 /// A solution of `two_leaders` from revision 4, which does not fit revision 5.

@@ -5,7 +5,7 @@ use super::lines::{differences, lines, pieces, summary};
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use raftbank_engine::scenario::library::find;
+use raftbank_scenario::library::find;
 use raftbank_ui::features::lesson::CHANGES;
 use std::cell::RefCell;
 

@@ -52,7 +52,7 @@ fn a_given_current_term_is_asked_about_and_played() {
     assert_eq!(lab.quiz.as_ref().unwrap().choices[1].label, "Only with an election after term 9");
     let start = lab.playable().unwrap();
     let logs: Vec<_> = start.logs.iter().map(Vec::as_slice).collect();
-    let simulation = raftbank_engine::sim::given_logs::start_in_term(&logs, start.term, 1).unwrap();
+    let simulation = raftbank_sim::sim::given_logs::start_in_term(&logs, start.term, 1).unwrap();
     assert_eq!(simulation.world().view().servers[2].term.map(|term| term.0), Some(9));
 }
 

@@ -8,7 +8,7 @@ use super::register::{self, Call, Order};
 use crate::protocol::{Answer, Operation};
 use crate::trace::LineId;
 use crate::world::Request;
-use raftbank_engine::sim::shrink::ddmin;
+use raftbank_sim::sim::shrink::ddmin;
 use std::collections::BTreeMap;
 
 /// The number of prefixes of an order after which the search for one key gives up, which takes a

@@ -97,7 +97,7 @@ fn execute(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::base::random::stream;
+    use raftbank_bank::base::random::stream;
     use rand::RngExt;
 
     #[derive(Clone, Debug)]

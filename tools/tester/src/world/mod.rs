@@ -30,7 +30,7 @@ use crate::trace::{Source, Trace};
 use clients::Clients;
 use network::Network;
 use probe::Probe;
-use raftbank_engine::base::random::stream;
+use raftbank_bank::base::random::stream;
 use rand::RngExt;
 use recovery::Recovery;
 use route::Flight;

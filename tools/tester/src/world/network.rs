@@ -5,9 +5,9 @@ use crate::generate::FaultKind;
 use crate::plan::Plan;
 use crate::protocol::Node;
 use crate::trace::{Source::Tester, Trace};
-use raftbank_engine::base::random::{CERTAIN, Rng, stream};
-use raftbank_engine::base::{Endpoint, ServerId, Span, Time};
-use raftbank_engine::channel::{Channel, DELAY_SHORTEST, Fate, LinkSettings, Settings};
+use raftbank_bank::base::random::{CERTAIN, Rng, stream};
+use raftbank_bank::base::{Endpoint, ServerId, Span, Time};
+use raftbank_bank::channel::{Channel, DELAY_SHORTEST, Fate, LinkSettings, Settings};
 use rand::RngExt;
 use std::collections::BTreeMap;
 

@@ -10,7 +10,7 @@ use std::path::Path;
 
 /// The crates with bugs, and those that they depend on.
 const CRATES: [&str; 9] =
-    ["bank", "engine", "input", "nakamoto", "raft", "sim", "text", "view", "why"];
+    ["bank", "input", "nakamoto", "raft", "scenario", "sim", "text", "view", "why"];
 
 /// The start of the copy's manifest. The release profile has all checks on, and panics unwind.
 const MANIFEST: &str = r#"[workspace]

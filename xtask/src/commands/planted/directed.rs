@@ -19,7 +19,7 @@ pub(super) struct DirectedTest {
 }
 
 const BANK: &[&str] = &["--package", "raftbank-bank", "--lib"];
-const ENGINE: &[&str] = &["--package", "raftbank-engine", "--lib"];
+const SCENARIO: &[&str] = &["--package", "raftbank-scenario", "--lib"];
 const RAFT_CORE: &[&str] = &["--package", "raftbank-raft", "--test", "raft_core"];
 
 pub(super) const DIRECTED_TESTS: &[DirectedTest] = &[
@@ -35,8 +35,8 @@ pub(super) const DIRECTED_TESTS: &[DirectedTest] = &[
     },
     DirectedTest {
         bug: "signed-reset-in-leaders-term",
-        target: ENGINE,
-        name: "scenario::repair_tests::a_server_that_signed_in_a_term_that_no_other_disk_has_is_not_convicted",
+        target: SCENARIO,
+        name: "repair_tests::a_server_that_signed_in_a_term_that_no_other_disk_has_is_not_convicted",
     },
     DirectedTest {
         bug: "own-vote-counts-before-sync",

@@ -59,7 +59,7 @@ pub(super) fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()>
         cargo.args(["--package", package]);
     }
     // Not --tests: unit tests and their dependencies only build natively.
-    deny_warnings(cargo.args(["--features", "ui", "--test", "web", "--test", "ui_paths"]))
+    deny_warnings(cargo.args(["--test", "web"]))
 }
 
 pub(super) fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {

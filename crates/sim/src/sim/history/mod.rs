@@ -64,8 +64,6 @@ pub use mark::{MARKS_MAX, Mark, MarkKind, Marks};
 pub use roles::{Role, RoleChange, Roles};
 pub use seek::{Moment, Seek};
 
-pub use crate::legacy::sim::history::*;
-
 use super::run::{Recording, TurnResult};
 use super::{ActError, Action, Run, RunError, Simulation};
 use crate::trace::EventId;

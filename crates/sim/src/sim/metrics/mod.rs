@@ -25,8 +25,6 @@ mod tests;
 pub use bucket::{Bucket, FaultFlags, Sort};
 pub use histogram::Histogram;
 
-pub use crate::legacy::sim::metrics::*;
-
 use super::World;
 use crate::trace::{Event, EventKind};
 use raftbank_bank::bank::{RequestId, Verdict};

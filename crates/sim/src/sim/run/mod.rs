@@ -46,8 +46,6 @@ pub use initial_view::{InitialView, MAX_CAPTION, Stamp};
 pub use replay::Replay;
 pub use seal::{Finding, ReplayChecksum, Sealer};
 
-pub use crate::legacy::sim::run::*;
-
 pub(super) use recording::{Recording, TurnResult};
 
 use super::{ActError, Config, Disks, Simulation, Stamped, WorldError};

@@ -65,8 +65,6 @@ pub use plan::Plan;
 pub(super) use progress::Breach;
 pub use situation::Situation;
 
-pub use crate::legacy::sim::swarm::*;
-
 use super::{Action, Disks, Run, Simulation};
 use crate::check::{Checkers, Property};
 use damage::Damage;

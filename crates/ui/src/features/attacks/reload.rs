@@ -7,7 +7,7 @@ use super::Sequence;
 use super::finding::Finding;
 use super::result::{is_answered, recovered};
 use super::score::{Row, Score};
-use crate::compat::stored;
+use crate::legacy;
 use crate::model::standing::{self, Needs};
 use raftbank_bank::base::{Identity, Index, Time};
 use raftbank_sim::check::Balances;
@@ -49,7 +49,7 @@ impl Note {
     /// Returns `None` unless the text is a note about this bank.
     pub(crate) fn read(text: &str, world: &World) -> Option<Self> {
         let mut note: Self = serde_json::from_str(text).ok()?;
-        note.progress = note.progress.or_else(|| stored::attacks::progress(text));
+        note.progress = note.progress.or_else(|| legacy::attacks::progress(text));
         (note.bank == world.config().rules.identity).then_some(note)
     }
 }

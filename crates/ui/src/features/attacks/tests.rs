@@ -10,7 +10,7 @@ use crate::model::tamper::Tampering;
 use crate::testing::{at, new_simulation};
 use raftbank_bank::base::{Identity, Index, Rule, Rules, ServerId, Span};
 use raftbank_bank::disk::MemoryDisk;
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::history::{Branches, History, Moment};
 use raftbank_sim::sim::{Action, Config, Disks, Mirror, Simulation, Trick, World};
 use raftbank_sim::trace::EventId;

@@ -3,9 +3,9 @@
 
 use super::steps::STEPS;
 use raftbank_bank::base::quote;
-use raftbank_engine::scenario::{Preparation, Scenario};
 use raftbank_input::Fragment;
 use raftbank_nakamoto::{Example, Protocol, Settings, SettingsError};
+use raftbank_scenario::{Preparation, Scenario};
 use raftbank_sim::sim::Run;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

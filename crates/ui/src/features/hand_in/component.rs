@@ -7,7 +7,7 @@ use crate::model::hand_in::{Delivery, HandInCommand, HandInForm, WorkbookCommand
 use crate::platform::browser;
 use crate::widgets::close_button;
 use crate::widgets::press::{on, press, value_of};
-use raftbank_engine::scenario::HandIn;
+use raftbank_scenario::HandIn;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

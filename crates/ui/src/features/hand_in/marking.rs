@@ -5,7 +5,7 @@ use crate::features::sidebar::{ButtonStyle, FooterButton, Marking};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::hand_in::Delivery;
 use crate::text::typeset::typeset;
-use raftbank_engine::scenario::FirstAnswer;
+use raftbank_scenario::FirstAnswer;
 
 /// The place where a student's work is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The work in a student's link, and what merging it with a workbook does.
 
 use super::workbook::{Record, Workbook};
-use raftbank_engine::scenario::{HandIn, HandInError, HomeworkParts};
+use raftbank_scenario::{HandIn, HandInError, HomeworkParts};
 use raftbank_text::count;
 
 pub(crate) struct LinkedWork {

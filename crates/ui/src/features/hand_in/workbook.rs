@@ -3,12 +3,12 @@
 //! Records are only ever merged. The earlier answer to a question counts, so it does not matter in
 //! which order tabs, devices and old releases add theirs.
 
-use crate::compat::stored;
 use crate::features::lesson::player::{LessonPlayer, Source};
+use crate::legacy;
 use crate::platform::work::WorkStore;
 use raftbank_bank::base::Hash;
-use raftbank_engine::scenario::library::{self, Chapter, Entry, LIBRARY};
-use raftbank_engine::scenario::{LessonSource, LessonWork, Scenario, Statement};
+use raftbank_scenario::library::{self, Chapter, Entry, LIBRARY};
+use raftbank_scenario::{LessonSource, LessonWork, Scenario, Statement};
 use serde::{Deserialize, Serialize};
 
 /// The key of the records, each of which is a line of JSON.
@@ -34,12 +34,12 @@ pub(crate) struct Record {
 impl Workbook {
     /// The keys under which any release has stored answers or solutions.
     pub(crate) const KEYS: [&str; 3] =
-        [KEY, stored::homework::ANSWERS_KEY, stored::homework::FINISHED_KEY];
+        [KEY, legacy::homework::ANSWERS_KEY, legacy::homework::FINISHED_KEY];
 
     /// Reads the stored records, with those of earlier releases.
     pub(crate) fn load(store: &dyn WorkStore) -> Self {
         let text = store.get(KEY).unwrap_or_default();
-        text.lines().filter_map(Record::from_line).chain(stored::homework::records(store)).collect()
+        text.lines().filter_map(Record::from_line).chain(legacy::homework::records(store)).collect()
     }
 
     pub(crate) fn save(&self, store: &dyn WorkStore) {
@@ -190,7 +190,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
-    use raftbank_engine::scenario::FirstAnswer;
+    use raftbank_scenario::FirstAnswer;
 
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]

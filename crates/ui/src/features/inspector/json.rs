@@ -1,7 +1,7 @@
 //! Formats stored JSON as HTML for the inspector.
 
 use crate::text::markup::escaped;
-use raftbank_engine::saved_state::record;
+use raftbank_scenario::saved_state::record;
 
 /// The number of characters that fit on a line of the sidebar.
 const PANEL_WIDTH: usize = 34;

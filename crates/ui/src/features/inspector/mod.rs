@@ -30,9 +30,7 @@ pub(crate) use component::in_lesson;
 pub use component::{InspectorView, facts_card};
 
 pub use crate::model::queries::isolation::rejoin;
-pub use crate::model::queries::membership::remove_member;
 
-use crate::compat::kept::Edit;
 use crate::model::command::Command;
 use crate::model::workspace::requests::RequestSummary;
 use crate::text::string_enum;
@@ -61,9 +59,6 @@ pub struct Inspector {
     pub facts: Vec<Fact>,
     /// A side-by-side comparison of two conflicting blocks.
     pub contrast: Option<Contrast>,
-    /// Always `None`, and kept for earlier callers. The form for editing a block is in
-    /// [`tamper`](super::tamper).
-    pub edit: Option<Edit>,
     pub copies: Option<Copies>,
     /// The events that led here, earliest first.
     pub causes: Vec<Cause>,

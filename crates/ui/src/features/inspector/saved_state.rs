@@ -1,8 +1,8 @@
 //! The inspector's summary of a server's saved state.
 
 use raftbank_bank::disk::layout::ServerKey;
-pub(crate) use raftbank_engine::saved_state::file;
-use raftbank_engine::saved_state::summary;
+pub(crate) use raftbank_scenario::saved_state::file;
+use raftbank_scenario::saved_state::summary;
 
 /// The number of transactions that the inspector's summary lists.
 const TRANSACTIONS_SHOWN: usize = 3;

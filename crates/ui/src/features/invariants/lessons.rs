@@ -17,11 +17,9 @@ use crate::model::workspace::heights::BlocksPane;
 use crate::testing::history_of;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Endpoint, Set};
-use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, find};
-use raftbank_engine::scenario::{
-    LessonStep, Moment, Scenario, View, prepare_lesson_exactly, prose,
-};
 use raftbank_nakamoto::{Comparison, Settings};
+use raftbank_scenario::library::{Chapter, Entry, LIBRARY, find};
+use raftbank_scenario::{LessonStep, Moment, Scenario, View, prepare_lesson_exactly, prose};
 use raftbank_sim::action::ActionKind;
 use std::rc::Rc;
 

@@ -11,8 +11,8 @@ use crate::features::workspace::ledger::ledger;
 use crate::features::workspace::testing::Bank;
 use crate::model::queries::Condition;
 use crate::model::workspace::heights::BlocksPane;
-use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, find};
-use raftbank_engine::scenario::{Scenario, View, prepare_lesson_exactly, prose};
+use raftbank_scenario::library::{Chapter, Entry, LIBRARY, find};
+use raftbank_scenario::{Scenario, View, prepare_lesson_exactly, prose};
 use std::rc::Rc;
 
 /// One step, at the moment at which it is read.

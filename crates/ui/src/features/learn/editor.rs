@@ -3,7 +3,7 @@
 pub(crate) mod drafts;
 pub(crate) mod reference;
 
-use raftbank_engine::scenario::{Scenario, ScenarioError};
+use raftbank_scenario::{Scenario, ScenarioError};
 
 /// The editor's initial text. Like the course's lessons, it uses Raft as in the paper.
 pub const TEMPLATE: &str = "\
@@ -64,7 +64,7 @@ mod tests {
     #[test]
     fn the_template_plays() {
         let scenario = Scenario::parse(TEMPLATE).unwrap();
-        let lesson = raftbank_engine::scenario::prepare_lesson_exactly(&scenario).unwrap();
+        let lesson = raftbank_scenario::prepare_lesson_exactly(&scenario).unwrap();
         assert_eq!(lesson.title(), "A crash during a payment");
         assert!(
             TEMPLATE.contains(&format!(" revision={}\n", raftbank_bank::base::Revision::CURRENT))
@@ -73,8 +73,7 @@ mod tests {
         assert!(scenario.opening().config.rules.are_as_in_paper());
 
         let wrong = TEMPLATE.replace(" intended", "").replace("Bob 8", "Bob 8 intended");
-        let error =
-            raftbank_engine::scenario::prepare_lesson_exactly(&Scenario::parse(&wrong).unwrap());
+        let error = raftbank_scenario::prepare_lesson_exactly(&Scenario::parse(&wrong).unwrap());
         assert_eq!(Problem::new(&wrong, &error.unwrap_err()).line, 7);
     }
 

@@ -19,7 +19,7 @@ use crate::model::queries::glossary;
 use crate::text::word_search::SearchTerms;
 use editor::Problem;
 use progress::Progress;
-use raftbank_engine::scenario::library::{self, Chapter, Entry, LIBRARY, core_path};
+use raftbank_scenario::library::{self, Chapter, Entry, LIBRARY, core_path};
 use std::rc::Rc;
 
 /// The heading of the core path.

@@ -1,7 +1,7 @@
 //! The user's progress through the course, and its text format in localStorage.
 
 use crate::platform::work::{PROGRESS_KEY, WorkStore};
-use raftbank_engine::scenario::library::{self, Entry, TOUR};
+use raftbank_scenario::library::{self, Entry, TOUR};
 
 /// The lessons that the user has started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

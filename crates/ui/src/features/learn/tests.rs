@@ -3,8 +3,8 @@
 use super::progress::Progress;
 use super::*;
 use crate::features::lesson::player::{LessonPlayer, Source};
-use raftbank_engine::scenario::library::{LIBRARY, TOUR, find};
-use raftbank_engine::scenario::{Scenario, prepare_lesson_exactly};
+use raftbank_scenario::library::{LIBRARY, TOUR, find};
+use raftbank_scenario::{Scenario, prepare_lesson_exactly};
 
 fn entry(name: &str) -> &'static Entry {
     find(name).expect("the lesson is in the library")
@@ -85,6 +85,14 @@ fn progress_round_trips_and_skips_bad_lines() {
     assert_eq!(Progress::parse(&progress.to_text()), progress);
     let with_others = format!("no_such_lesson 1 2\n{}rubbish\nterms x\n", progress.to_text());
     assert_eq!(Progress::parse(&with_others), progress);
+}
+
+proptest::proptest! {
+    #[test]
+    fn any_stored_progress_is_read_and_then_stays_the_same(text in "(terms|done|[0-9]{1,25}|\\PC| |\n){0,20}") {
+        let progress = Progress::parse(&text);
+        assert_eq!(Progress::parse(&progress.to_text()), progress);
+    }
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use super::found;
 use super::progress::Progress;
 use crate::model::queries::glossary::look_up;
-use raftbank_engine::scenario::library::{Entry, LIBRARY};
-use raftbank_engine::scenario::{Scenario, Statement, prose};
+use raftbank_scenario::library::{Entry, LIBRARY};
+use raftbank_scenario::{Scenario, Statement, prose};
 
 /// Terms that a student brings from a lecture or a paper.
 const FIELD_TERMS: &str = "leader, follower, candidate, learner, quorum, split vote, split brain, \

@@ -1,6 +1,6 @@
 //! Tracks and grades the visitor's attempts at a challenge.
 
-use raftbank_engine::scenario::{Attempt, Challenge, Outcome, Past};
+use raftbank_scenario::{Attempt, Challenge, Outcome, Past};
 use raftbank_sim::sim::{Action, Simulation, Stamped, World};
 
 const OTHER_BRANCH: &str = "Acting in the past began another branch, and that is not graded.";

@@ -6,7 +6,7 @@ use crate::features::sidebar::Suggestion;
 use crate::model::command::Command;
 use crate::platform::address::CHANGE;
 use crate::widgets::Icon;
-use raftbank_engine::scenario::library::Entry;
+use raftbank_scenario::library::Entry;
 
 /// Lessons, each with the name of a suggested change. The page has no other knowledge of those.
 pub const CHANGES: [(&str, &str); 13] = [

@@ -9,8 +9,8 @@ mod tests;
 
 use crate::features::sidebar::{ButtonStyle, FooterButton, Offer};
 use crate::model::command::{Command, CompareCommand};
-use raftbank_engine::scenario::library::Entry;
 use raftbank_nakamoto::{Protocol, Settings};
+use raftbank_scenario::library::Entry;
 
 /// The comparison at the end of one lesson.
 struct Ending {

@@ -83,7 +83,7 @@ fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::scenario::parse_action;
+    use raftbank_scenario::parse_action;
 
     /// Describes the moves of actions that all happen at the same instant.
     fn descriptions(servers: usize, actions: &str) -> Vec<String> {

@@ -12,7 +12,7 @@ use crate::model::selection::Panel;
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_bank::base::Rule;
-use raftbank_engine::scenario::{Answer, Question, Step};
+use raftbank_scenario::{Answer, Question, Step};
 use raftbank_sim::sim::Simulation;
 
 /// Builds the lesson's current page. Returns `None` once the visitor has left the script by acting.

@@ -1,6 +1,6 @@
 //! Chooses the lessons that a finished one leads to.
 
-use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, core_path};
+use raftbank_scenario::library::{Chapter, Entry, LIBRARY, core_path};
 
 /// Returns the next lesson on the core path, or else in the library. The last challenge leads to
 /// the first.
@@ -30,7 +30,7 @@ fn after(lesson: &Entry, all: impl Iterator<Item = &'static Entry>) -> Option<&'
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::scenario::library::{TOUR, find};
+    use raftbank_scenario::library::{TOUR, find};
     use std::iter::successors;
 
     #[test]

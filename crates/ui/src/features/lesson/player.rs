@@ -21,8 +21,8 @@ use super::tour::{self, TourProgress};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
 use raftbank_bank::base::{Hash, Span};
-use raftbank_engine::scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
-use raftbank_engine::scenario::{
+use raftbank_scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
+use raftbank_scenario::{
     Difference, Grade, Grading, HandIn, LessonStep, Moment, Playback, PreparedLesson, Step,
     Submission, View,
 };

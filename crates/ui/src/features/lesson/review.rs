@@ -11,7 +11,7 @@ use super::player::{LessonPlayer, Phase, Source};
 use crate::features::sidebar::{ButtonStyle, Footer, Tone};
 use crate::model::command::LessonCommand;
 use crate::text::typeset::typeset;
-use raftbank_engine::scenario::{Goal, Grade, HandIn, Mark};
+use raftbank_scenario::{Goal, Grade, HandIn, Mark};
 
 /// Builds the verdict. Its headline is fixed text, so that no title or sentence from the link can
 /// imitate it.

@@ -7,7 +7,7 @@ use crate::features::sidebar::{AnswerState, AnswerVerdict, Footer, Tone};
 use crate::model::workspace::Tab;
 use crate::testing::end_of;
 use raftbank_bank::base::{Rule, Span};
-use raftbank_engine::scenario::{
+use raftbank_scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action,
     prepare_lesson_exactly,
 };

@@ -3,7 +3,7 @@
 //! A lesson about Raft alone hides the blockchain strip, and shows each block's term in the
 //! diagram.
 
-use raftbank_engine::scenario::library::{Chapter, Entry};
+use raftbank_scenario::library::{Chapter, Entry};
 
 /// The lessons and challenges about Raft alone that are outside the chapter on elections. They are
 /// about elections, terms, log matching or membership, and some compare the terms of blocks.
@@ -50,7 +50,7 @@ pub(super) fn is_about_raft(lesson: &Entry) -> bool {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use raftbank_engine::scenario::library::{self, LIBRARY, LOSE_MONEY, TOUR};
+    use raftbank_scenario::library::{self, LIBRARY, LOSE_MONEY, TOUR};
 
     #[test]
     fn every_listed_name_is_a_lesson() {

@@ -7,7 +7,7 @@ use crate::model::selection::Panel;
 use crate::model::tamper::TamperCommand;
 use crate::testing::{act, fresh, run_ms};
 use raftbank_bank::base::{ClientId, Index};
-use raftbank_engine::scenario::{library, parse_action};
+use raftbank_scenario::{library, parse_action};
 use raftbank_sim::sim::World;
 
 fn bank() -> Bank {

@@ -10,7 +10,7 @@ use crate::text::input;
 use crate::widgets::Icon;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::Groups;
-use raftbank_engine::scenario::library::LIBRARY;
+use raftbank_scenario::library::LIBRARY;
 use raftbank_sim::sim::{Action, LoadRate, World};
 
 /// The payments per second of a load (automatic payments) that is started from the palette.

@@ -17,9 +17,9 @@ pub(crate) mod watch;
 use crate::platform::address::RACE;
 use crate::text::decimal::{tenths, whole};
 use raftbank_bank::base::quote;
-use raftbank_engine::scenario::LessonStep;
 use raftbank_input::Fragment;
 use raftbank_nakamoto::RaceSettings;
+use raftbank_scenario::LessonStep;
 use std::ops::RangeInclusive;
 
 /// The ranges of the two sliders.

@@ -3,8 +3,8 @@
 
 use super::RaceOptions;
 use raftbank_bank::base::{Span, Time};
-use raftbank_engine::scenario::ATTACK_SPAN_MAX;
 use raftbank_nakamoto::{Attack, AttackStage};
+use raftbank_scenario::ATTACK_SPAN_MAX;
 
 /// The speeds, in virtual microseconds per real millisecond: slow while the race is close, and fast
 /// once the attacker is more than [`CLOSE`] blocks behind.

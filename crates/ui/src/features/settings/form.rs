@@ -297,7 +297,7 @@ mod tests {
 
     #[test]
     fn malformed_and_huge_values_are_reported_at_their_field() {
-        for field in [&Field::NETWORK[..], &Field::MEMBERS, &Field::TIMING].concat() {
+        for field in Field::NUMBERS {
             let huge = "9".repeat(40);
             let unusual = if field.is_duration() { ["2m", "1,5s"] } else { ["1e3", "+1"] };
             for text in ["", "-1", "ten", huge.as_str()].into_iter().chain(unusual) {
@@ -315,7 +315,7 @@ mod tests {
         let mut wide = Config { election_timeout_max: Span(600_000_999), ..Config::default() };
         wide.heartbeat_interval = Span::ms(1);
         wide.network.delay_min = DELAY_SHORTEST;
-        for field in [&Field::NETWORK[..], &Field::MEMBERS, &Field::TIMING].concat() {
+        for field in Field::NUMBERS {
             let is_valid_in_engine = |value| {
                 let mut config = wide.clone();
                 field.number(&mut config).expect("the field is numeric").set(value);

@@ -4,7 +4,7 @@
 //! but one from an earlier release may hold any text that its owner typed.
 
 use raftbank_bank::bank::history::{self, Payment};
-use raftbank_engine::payment_file::{PaymentFileError, Reading, read_opening};
+use raftbank_scenario::payment_file::{PaymentFileError, Reading, read_opening};
 use raftbank_sim::sim::Config;
 use std::sync::Arc;
 

@@ -3,7 +3,6 @@
 use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, Theme, bytes};
 use crate::features::narrator::Narration;
 use crate::features::narrator::component::NarrationView;
-use crate::features::sidebar::{Notice, Title, Tone};
 use crate::features::timeline::Track;
 use crate::features::timeline::component::TrackView;
 use crate::model::command::{Command, Download, Travel};
@@ -347,16 +346,14 @@ pub fn preview(share: &Share, track: &Track, send: &Callback<Command>) -> Html {
 }
 
 fn page(preview: &Preview, share: &Share, track: &Track, send: &Callback<Command>) -> Html {
-    let sidebar_width = preview.story.as_ref().map_or(0, |(_, width)| *width);
+    let sidebar_width = preview.sidebar.as_ref().map_or(0, |sidebar| sidebar.width);
     let size = format!(
         "width:{}px;height:{}px;grid-template-columns:minmax(0,1fr) {sidebar_width}px",
         preview.width, preview.height
     );
     let form = if share.options.form == Form::Picture { "sheet" } else { "page" };
-    let cover = preview.story.as_ref().map(|(cover, _)| {
-        let title = Title::new(Tone::Name, &cover.who);
-        Rc::new(Narration::Notice(Notice::cover(title, "", &share.options.caption, &cover.says)))
-    });
+    let cover =
+        preview.sidebar.as_ref().map(|sidebar| Rc::new(Narration::Notice(sidebar.cover.clone())));
     let class = classes!("preview", form, share.options.theme());
     html! {
         <div {class} role="img" aria-label="Preview" inert=true ~style={size}>

@@ -2,7 +2,7 @@
 
 use super::ShareOptions;
 use crate::features::lesson::player::LessonPlayer;
-use raftbank_engine::scenario::Submission;
+use raftbank_scenario::Submission;
 
 /// The parts of the open lesson that a link can include.
 #[derive(Clone, Debug, PartialEq, Eq)]

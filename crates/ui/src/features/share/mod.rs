@@ -12,14 +12,13 @@ pub(crate) mod print;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub(crate) use crate::model::share_options as options;
 pub(crate) use crate::model::share_options::ShareEdit;
 pub use crate::model::share_options::{Form, SHAPES, Shape, ShareOptions, Theme};
 
 pub use crate::text::prose::bytes;
 
-use crate::compat::kept::Voice;
 use crate::features::diagram::figure::Figure;
+use crate::features::sidebar::{Notice, Title, Tone};
 use crate::model::selection::{Emphasis, Pane, ViewState};
 use crate::platform::address::{self, Display, EmbedParts, LinkTarget};
 use crate::text::markup::escaped;
@@ -82,8 +81,15 @@ pub struct Preview {
     pub picture: Rc<str>,
     /// Whether the preview includes the timeline.
     pub has_clock: bool,
-    /// The cover in the sidebar, in its released type, and its width, if the preview includes it.
-    pub story: Option<(Rc<Voice>, u32)>,
+    /// The sidebar, if the preview includes it.
+    pub sidebar: Option<PreviewSidebar>,
+}
+
+/// The sidebar of a preview, which shows the run's cover.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PreviewSidebar {
+    pub cover: Notice,
+    pub width: u32,
 }
 
 impl LinkReady {
@@ -204,9 +210,9 @@ impl Share {
         let title = if lesson.is_challenge { "Challenge" } else { "Lesson" };
         self.lesson = Some(lesson);
         if self.options.form != Form::File
-            && let Some(Preview { story: Some((cover, _)), .. }) = &mut self.preview
+            && let Some(Preview { sidebar: Some(sidebar), .. }) = &mut self.preview
         {
-            Rc::make_mut(cover).who = title.to_owned();
+            sidebar.cover.title = Title::new(Tone::Name, title);
         }
         self
     }
@@ -260,16 +266,17 @@ impl Preview {
 
         // The sidebar and the timeline take their share first, and the diagram gets the rest.
         let sidebar = (beside == EmbedParts::Story).then(|| {
-            let cover = Voice::cover("A shared run", &options.name, &options.caption, headline);
-            (Rc::new(cover), SIDEBAR_WIDTH.min(width / 2))
+            let title = Title::new(Tone::Name, "A shared run");
+            let cover = Notice::cover(title, &options.name, &options.caption, headline);
+            PreviewSidebar { cover, width: SIDEBAR_WIDTH.min(width / 2) }
         });
         let has_clock = beside != EmbedParts::Nothing;
-        let sidebar_width = sidebar.as_ref().map_or(0, |(_, wide)| *wide);
+        let sidebar_width = sidebar.as_ref().map_or(0, |sidebar| sidebar.width);
         let timeline_height = if has_clock { TIMELINE_HEIGHT } else { 0 };
         let diagram = Pane::new(width - sidebar_width, height.saturating_sub(timeline_height));
         let look = ViewState { pane: diagram, ..ViewState::default() };
         let picture = Figure { look, ..Figure::default() }.svg(shown).into();
-        Self { title: title.to_owned(), width, height, picture, has_clock, story: sidebar }
+        Self { title: title.to_owned(), width, height, picture, has_clock, sidebar }
     }
 
     /// Builds the preview of an exported image, scaled to fit with its aspect ratio.
@@ -289,7 +296,7 @@ impl Preview {
             height: scaled(height),
             picture: options.figure(headline).svg(shown).into(),
             has_clock: false,
-            story: None,
+            sidebar: None,
         }
     }
 }

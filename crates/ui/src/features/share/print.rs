@@ -10,7 +10,7 @@ use crate::model::workspace::requests::{RequestSummary, refused_requests};
 use crate::text::time::{format_exact, format_time};
 use crate::text::typeset::typeset;
 use raftbank_bank::base::Time;
-use raftbank_engine::scenario::{LessonStep, PreparedLesson};
+use raftbank_scenario::{LessonStep, PreparedLesson};
 use raftbank_sim::sim::history::{Branches, Mark, MarkKind};
 use raftbank_text::sentence;
 use std::rc::Rc;

@@ -6,7 +6,7 @@ use crate::features::workspace::testing::{Bank, act, advance, from_history};
 use crate::model::selection::{Pane, ViewState};
 use crate::platform::address::EmbedParts;
 use raftbank_bank::base::Rule;
-use raftbank_engine::scenario::{Scenario, library, prepare_lesson_exactly};
+use raftbank_scenario::{Scenario, library, prepare_lesson_exactly};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::run::{Stamp, link};
 use raftbank_sim::sim::{Config, Disks, Simulation};
@@ -202,7 +202,7 @@ fn a_lessons_link_is_announced_as_a_lesson() {
         let pane = Some(Pane::new(1000, 700));
         let share =
             Share::of(&options, Link::Waiting, &bank, "S1 leads.", pane).in_lesson(lesson.clone());
-        share.preview.and_then(|preview| preview.story).map(|(voice, _)| voice.who.clone())
+        share.preview.and_then(|preview| preview.sidebar).map(|sidebar| sidebar.cover.title.text)
     };
     assert_eq!(share(Form::Link).as_deref(), Some("Lesson"));
     assert_eq!(share(Form::File).as_deref(), Some("A shared run"));

@@ -10,7 +10,7 @@ use crate::model::selection::{Panel, Selection};
 use crate::model::standing::repair::REPAIR;
 use crate::widgets::Icon;
 use raftbank_bank::base::ServerId;
-use raftbank_engine::scenario::library::Entry;
+use raftbank_scenario::library::Entry;
 use raftbank_sim::sim::{Action, Config};
 
 /// A notice about the page. `why` fields hold the underlying error message.

@@ -7,7 +7,7 @@ use crate::model::queries::rules;
 use crate::widgets::press::press;
 use crate::widgets::{self, Icon};
 use raftbank_bank::base::Rule;
-use raftbank_engine::scenario::prose;
+use raftbank_scenario::prose;
 use yew::prelude::*;
 
 pub(crate) fn headline(text: &str) -> Html {

@@ -15,12 +15,11 @@ use crate::widgets::{Icon, icon_button};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-pub use super::Playback;
-pub use crate::compat::kept::component::timeline_bar;
+use super::Playback;
 
 /// Renders the Timeline region, with a note under the clock on why it stands still. `window` is the
 /// time range that the workspace shows, unless that is the whole run.
-pub(crate) fn timeline_bar_with_note(
+pub(crate) fn timeline_bar(
     timeline: &TimelineBar,
     playback: Playback,
     note: Option<ClockNote>,

@@ -4,7 +4,7 @@ use crate::model::queries::leader_id;
 use crate::testing::history_of;
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::MemoryDisk;
-use raftbank_engine::scenario::{Scenario, parse_action, play_exactly};
+use raftbank_scenario::{Scenario, parse_action, play_exactly};
 use raftbank_sim::sim::history::{BranchId, Branches, History, Moment};
 use raftbank_sim::sim::{Action, Config, Disks, Mirror, Simulation};
 use std::ops::Deref;

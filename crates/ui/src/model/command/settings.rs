@@ -42,3 +42,29 @@ pub enum Field {
     Opening,
     History,
 }
+
+#[cfg(test)]
+impl Field {
+    /// The fields that hold a number.
+    pub(crate) const NUMBERS: [Self; 16] = {
+        use Field::*;
+        [
+            DelayMin,
+            DelayMax,
+            Loss,
+            Duplication,
+            Corruption,
+            Servers,
+            Spares,
+            Clients,
+            Difficulty,
+            Capacity,
+            Compact,
+            HashRate,
+            ElectionMin,
+            ElectionMax,
+            Heartbeat,
+            Opening,
+        ]
+    };
+}

@@ -87,7 +87,7 @@ pub(crate) fn describe(action: &Action) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::scenario::parse_action;
+    use raftbank_scenario::parse_action;
 
     #[test]
     fn a_description_has_the_details_of_its_action() {

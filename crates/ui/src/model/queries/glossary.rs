@@ -5,7 +5,7 @@ mod terms;
 
 pub(crate) use terms::SECTIONS;
 
-use raftbank_engine::scenario::library::{self, Entry};
+use raftbank_scenario::library::{self, Entry};
 use terms::STATE;
 
 #[derive(Debug, PartialEq, Eq)]

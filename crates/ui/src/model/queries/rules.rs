@@ -2,7 +2,7 @@
 //! can go wrong without it. Also whether a bank is safe with the rules that it has.
 
 use raftbank_bank::base::{Rule, Rules};
-use raftbank_engine::scenario::library::{self, Entry};
+use raftbank_scenario::library::{self, Entry};
 
 /// Returns the rule as an instruction to a server.
 pub fn label(rule: Rule) -> &'static str {

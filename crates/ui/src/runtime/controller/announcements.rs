@@ -4,7 +4,7 @@ use super::Controller;
 use crate::features::attacks::guide::Explanation;
 use crate::features::lesson::tour;
 use crate::features::sidebar::announce;
-use raftbank_engine::scenario::prose;
+use raftbank_scenario::prose;
 use raftbank_text::sentence;
 
 impl Controller {

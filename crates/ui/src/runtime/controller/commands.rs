@@ -132,7 +132,6 @@ impl Controller {
             // These change the run, or replace it.
             Command::Act(action) => self.press_action(action),
             Command::NextAttack => self.begin_next_attack(),
-            Command::Configure(config) => self.configure(*config),
             Command::Settings(command) => self.settings_command(command),
             Command::Rejoin(server) => self.rejoin(server),
             Command::Tamper(command) => self.tamper_by_hand(command),
@@ -190,7 +189,7 @@ impl Controller {
 
             // These need a browser.
             Command::Search(SearchCommand::Start) => return ForBrowser(Request::StartSearch),
-            Command::ChooseFile | Command::ChooseBankFile => {
+            Command::ChooseFile => {
                 return ForBrowser(Request::ChooseFile);
             }
             Command::Import(text) => return ForBrowser(Request::Import(text)),

@@ -10,8 +10,8 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::runtime::session::SessionCommand;
 use raftbank_bank::base::Revision;
-use raftbank_engine::scenario::library::{Entry, LIBRARY};
-use raftbank_engine::scenario::{Scenario, TextOrigin, library, to_text};
+use raftbank_scenario::library::{Entry, LIBRARY};
+use raftbank_scenario::{Scenario, TextOrigin, library, to_text};
 
 /// A step index beyond every lesson's steps, which opens its summary.
 const LAST_PAGE: usize = usize::MAX;

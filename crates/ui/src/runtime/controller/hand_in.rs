@@ -9,7 +9,7 @@ use crate::model::hand_in::{HandInCommand, HandInForm, WorkbookId};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::deletion;
-use raftbank_engine::scenario::library::{Chapter, Entry};
+use raftbank_scenario::library::{Chapter, Entry};
 use std::rc::Rc;
 
 impl Controller {

@@ -8,7 +8,6 @@
 
 use super::Controller;
 use super::turn::Turn;
-use crate::compat::stored;
 use crate::features::hand_in::marking::{self, Keeping};
 use crate::features::hand_in::restoring::LinkedWork;
 use crate::features::hand_in::store::Unsaved;
@@ -16,12 +15,13 @@ use crate::features::hand_in::workbook::{Record, Workbook};
 use crate::features::learn::progress::Progress;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::sidebar::Marking;
+use crate::legacy;
 use crate::model::hand_in::WorkbookId;
 use crate::platform::address::Display;
 use crate::platform::work::{PROGRESS_KEY, WorkStore};
 use raftbank_bank::base::Revision;
-use raftbank_engine::scenario::FirstAnswer;
-use raftbank_engine::scenario::library::Entry;
+use raftbank_scenario::FirstAnswer;
+use raftbank_scenario::library::Entry;
 
 #[derive(Default)]
 pub(super) struct HomeworkState {
@@ -149,7 +149,7 @@ impl Controller {
             return;
         };
         let old_answers =
-            stored::homework::unclaimed(&self.workbook_store(), &self.homework.workbook, player);
+            legacy::homework::unclaimed(&self.workbook_store(), &self.homework.workbook, player);
         // A teacher's variant of a lesson may keep its title, but is not that lesson.
         if let Some(lesson) = player.source().course() {
             let steps = step_count(player);

@@ -18,7 +18,7 @@ use crate::model::command::LessonCommand;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
-use raftbank_engine::scenario::Moment;
+use raftbank_scenario::Moment;
 use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::History;
 use std::rc::Rc;

@@ -14,7 +14,7 @@ use crate::features::lesson::tour;
 use crate::features::sidebar::start::step_index;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
-use raftbank_engine::scenario::{
+use raftbank_scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
     TextOrigin,
 };

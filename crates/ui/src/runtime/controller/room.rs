@@ -98,7 +98,6 @@ impl Room {
             Reset { .. }
             | ResetWith(_)
             | Rules(_)
-            | Configure(_)
             | Settings(_)
             | Undo
             | PlayLogs(_)
@@ -113,8 +112,9 @@ impl Room {
             Learn | Story(_) | ShowText | EditLesson | Compare(_) | HandIn(_) | Workbook(_) => {
                 Self::BANK
             }
-            ChooseFile | ChooseBankFile | Download(_) | EditShare(_) | CopyShared | SendLink
-            | Deliver(_) => Self::BANK,
+            ChooseFile | Download(_) | EditShare(_) | CopyShared | SendLink | Deliver(_) => {
+                Self::BANK
+            }
         })
     }
 }

@@ -8,7 +8,7 @@
 use super::Controller;
 use crate::features::lesson::player::LessonPlayer;
 use raftbank_bank::base::Time;
-use raftbank_engine::scenario::Moment;
+use raftbank_scenario::Moment;
 
 impl Controller {
     /// Runs the next scripted action or simulation step, if it is due by `limit`. In the past, that

@@ -11,7 +11,7 @@ use crate::features::lesson::tour;
 use crate::model::selection::Selection;
 use crate::platform::address::Display;
 use raftbank_bank::base::Span;
-use raftbank_engine::scenario::{TextOrigin, library};
+use raftbank_scenario::{TextOrigin, library};
 use raftbank_sim::sim::{Action, Run};
 use std::rc::Rc;
 

@@ -13,7 +13,7 @@ use crate::model::hand_in::{WorkbookCommand, WorkbookId};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::work::{PROGRESS_KEY, WorkStore};
-use raftbank_engine::scenario::TextOrigin;
+use raftbank_scenario::TextOrigin;
 
 /// The time without a press after which another student may have sat down.
 const ABSENCE_SECONDS_MAX: u64 = 30 * 60;

@@ -5,7 +5,7 @@ use super::Runtime;
 use crate::runtime::controller::{Controller, Start};
 use crate::runtime::session::LoadTicket;
 use js_sys::Promise;
-use raftbank_engine::scenario::{Scenario, TextOrigin, library};
+use raftbank_scenario::{Scenario, TextOrigin, library};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 

@@ -18,7 +18,7 @@ use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_bank::chain::forge::Forgery;
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk};
-use raftbank_engine::scenario::Outcome;
+use raftbank_scenario::Outcome;
 use raftbank_sim::sim::history::{BranchId, Branches, History, Seek};
 use raftbank_sim::sim::{Config, Mirror, Stamped, World};
 use std::collections::VecDeque;

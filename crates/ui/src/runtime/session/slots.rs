@@ -4,7 +4,7 @@
 //! [`STEP_KEY`] names the bank that is left, which is in the archive by then. A page that finds that
 //! note discards the keys, and opens the named bank again.
 
-use crate::compat::stored::replacement;
+use crate::legacy::replacement;
 use crate::model::command::BankId;
 use raftbank_bank::disk::layout::PREFIX;
 use raftbank_bank::disk::{Disk, DiskError, Image, PROBE_KEY};

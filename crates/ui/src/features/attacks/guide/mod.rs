@@ -28,7 +28,7 @@ use crate::text::prose::number;
 use crate::widgets::Icon;
 use moment::Moment;
 use raftbank_bank::base::Time;
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::library::TOUR;
 use raftbank_sim::sim::World;
 use raftbank_text::capitalize;
 

@@ -4,8 +4,6 @@ use crate::features::diagram::symbols::Sign;
 use crate::widgets::entry::{EntryState, entry, term_tint};
 use yew::prelude::*;
 
-pub use crate::compat::kept::component::legend as view;
-
 /// Renders every symbol with its meaning.
 pub fn all() -> Html {
     html! { <ul class={classes!("legend-list", term_tint(1))}>{ block_line() }{ entry_line() }<>{ for Sign::ALL.iter().map(line) }</></ul> }

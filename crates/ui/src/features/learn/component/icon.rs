@@ -1,6 +1,6 @@
 //! Small SVG icons for the course's chapters, in the style of the cluster diagram.
 
-use raftbank_engine::scenario::library::Chapter;
+use raftbank_scenario::library::Chapter;
 use yew::prelude::*;
 
 pub(crate) fn of(chapter: Chapter) -> Html {

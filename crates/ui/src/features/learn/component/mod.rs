@@ -17,7 +17,7 @@ use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use crate::widgets::press::{on, press, value_of};
 use editor::Editor;
-use raftbank_engine::scenario::library::{LOSE_MONEY, TOUR};
+use raftbank_scenario::library::{LOSE_MONEY, TOUR};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The text in the lesson editor, and the visitor's other lessons.
 
 use super::TEMPLATE;
-use crate::compat::stored;
+use crate::legacy;
 use crate::model::drafts::{Drafts, Format};
 use crate::platform::deletion;
 use crate::platform::work::WorkStore;
@@ -15,7 +15,7 @@ impl Format for Lessons {
     const TEMPLATE: &str = TEMPLATE;
 
     fn former_texts(store: &dyn WorkStore) -> Vec<String> {
-        stored::lesson_drafts(store)
+        legacy::lesson_drafts(store)
     }
 }
 
@@ -66,7 +66,7 @@ impl<S: WorkStore> Document<S> {
         };
         let mut are_all_gone = true;
         for text in texts {
-            let is_gone = stored::delete_lesson_draft(self.drafts.store(), &text)
+            let is_gone = legacy::delete_lesson_draft(self.drafts.store(), &text)
                 && self.drafts.remove(&text);
             if is_gone && text == self.text {
                 self.text = TEMPLATE.into();

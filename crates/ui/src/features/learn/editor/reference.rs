@@ -114,7 +114,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::scenario::{Scenario, parse_action};
+    use raftbank_scenario::{Scenario, parse_action};
 
     fn examples(section: &Section) -> impl Iterator<Item = &'static str> {
         section.rows.iter().flat_map(|(examples, _)| examples.lines())

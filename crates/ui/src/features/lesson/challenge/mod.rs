@@ -23,7 +23,7 @@ use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use gestures::Gestures;
 use raftbank_bank::base::{ServerId, Span};
-use raftbank_engine::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
+use raftbank_scenario::{Challenge, Condition, Goal, Outcome, ServerState};
 use raftbank_sim::sim::{Action, Simulation, World};
 use raftbank_sim::trace::MessageId;
 use raftbank_text::{capitalize, list_or_nobody, plural};

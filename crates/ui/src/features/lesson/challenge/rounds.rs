@@ -8,7 +8,7 @@
 use crate::model::standing::Loss;
 use raftbank_bank::base::Rule;
 use raftbank_bank::server::Fact;
-use raftbank_engine::scenario::{Moment, Playback, PreparedLesson};
+use raftbank_scenario::{Moment, Playback, PreparedLesson};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::{Event, EventId, EventKind};
 

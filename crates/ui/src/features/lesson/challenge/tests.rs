@@ -11,7 +11,7 @@ use crate::model::queries::rules;
 use crate::model::standing::{Loss, LossKind};
 use crate::testing::{act, end_of, new_simulation, run_ms, sample_random_run};
 use raftbank_bank::base::{Index, Rule, Rules, Span};
-use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
+use raftbank_scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::{Config, Simulation};
 use std::rc::Rc;
 use test_effort::effort;

@@ -9,9 +9,9 @@ use crate::features::sidebar::ButtonStyle;
 use crate::model::command::{Command, CompareCommand};
 use crate::testing::end_of;
 use raftbank_bank::base::{ServerId, Time};
-use raftbank_engine::scenario::library::find;
-use raftbank_engine::scenario::{Scenario, prepare_lesson_exactly};
 use raftbank_nakamoto::{BlockNumber, Comparison, RaceSettings, Record};
+use raftbank_scenario::library::find;
+use raftbank_scenario::{Scenario, prepare_lesson_exactly};
 use raftbank_sim::sim::{Action, Simulation};
 use std::rc::Rc;
 

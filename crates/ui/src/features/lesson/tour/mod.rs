@@ -31,7 +31,7 @@ use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::members;
 use progress::Stage;
 use raftbank_bank::disk::Disk;
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::library::TOUR;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Mirror, Run, Simulation, World};
 use std::rc::Rc;

@@ -10,7 +10,7 @@ use crate::testing::history_of;
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, Span};
 use raftbank_bank::disk::MemoryDisk;
-use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
+use raftbank_scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::history::Moment;
 
 fn tour_text() -> &'static str {

@@ -13,7 +13,7 @@ use crate::text::typeset::typeset;
 use raftbank_bank::base::Rules;
 use raftbank_bank::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use raftbank_bank::server::Server;
-use raftbank_engine::scenario::{Scenario, library, prepare_exactly};
+use raftbank_scenario::{Scenario, library, prepare_exactly};
 use raftbank_sim::sim::Action;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::World;

@@ -9,7 +9,7 @@ use crate::testing::play_to_end;
 use expect_test::{Expect, expect};
 use raftbank_bank::audit::Evidence;
 use raftbank_bank::base::ClientId;
-use raftbank_engine::scenario::{Scenario, play_exactly};
+use raftbank_scenario::{Scenario, play_exactly};
 use raftbank_sim::sim::Simulation;
 
 const TWO_CHAINS: &str =
@@ -181,9 +181,8 @@ fn narrate(simulation: &Simulation) -> Narration {
 
 #[test]
 fn a_server_with_a_rule_switched_off_is_not_called_a_liar() {
-    let forgets = include_str!(
-        "../../../../../../crates/engine/src/scenario/library/chain/to_forget_is_to_lie.txt"
-    );
+    let forgets =
+        include_str!("../../../../../../crates/scenario/src/library/chain/to_forget_is_to_lie.txt");
     for (text, who) in [(forgets, "An invariant is violated"), (TWO_CHAINS, "A lie is proved")] {
         let simulation = play_to_end(text);
         let accountability = simulation.checkers().accountability().expect("servers sign");

@@ -15,8 +15,6 @@ pub(crate) mod search;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use search::Search;
-
 use super::heights::IndexRange;
 use crate::features::chain_strip::card::{BlockCard, CardState};
 use crate::model::command::Command;

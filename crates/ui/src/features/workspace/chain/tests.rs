@@ -10,7 +10,7 @@ use crate::platform::address::Display;
 use crate::testing::history_of;
 use expect_test::expect;
 use raftbank_bank::base::{Index, Rules, Time};
-use raftbank_engine::scenario::{Scenario, library, prepare_exactly};
+use raftbank_scenario::{Scenario, library, prepare_exactly};
 use raftbank_sim::sim::swarm;
 use std::rc::Rc;
 

@@ -6,8 +6,8 @@ use crate::features::diagram::controls::Controls;
 use crate::model::command::{Command, DiagramCommand, LessonCommand};
 use crate::model::selection::{Pane, ViewState};
 use crate::runtime::controller::Controller;
-use raftbank_engine::scenario::library::Chapter;
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::library::Chapter;
+use raftbank_scenario::parse_action;
 
 const FORBIDDEN: &str = "That is switched off in this challenge.";
 

@@ -9,7 +9,7 @@ use crate::model::selection::{Panel, Selection};
 use crate::platform::address::Display;
 use crate::runtime::controller::Sidebar;
 use raftbank_bank::base::{AccountId, ServerId};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Config;
 
 fn third() -> ServerId {

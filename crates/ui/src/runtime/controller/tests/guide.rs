@@ -14,7 +14,7 @@ use crate::platform::address::Display;
 use crate::runtime::controller::{Controller, Sidebar};
 use crate::runtime::session::tests::browser::Site;
 use raftbank_bank::base::{Index, Rule, Time};
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::library::TOUR;
 use raftbank_sim::sim::Config;
 use test_effort::effort;
 

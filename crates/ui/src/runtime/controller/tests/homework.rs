@@ -19,8 +19,8 @@ use crate::platform::work::WorkStore;
 use crate::runtime::controller::turn::Turn;
 use crate::runtime::controller::{Controller, Start};
 use raftbank_bank::base::Span;
-use raftbank_engine::scenario::library::{self, LOSE_MONEY, TOUR};
-use raftbank_engine::scenario::{
+use raftbank_scenario::library::{self, LOSE_MONEY, TOUR};
+use raftbank_scenario::{
     Grading, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, TextOrigin,
     prepare_lesson_exactly,
 };

@@ -8,7 +8,7 @@ use crate::model::queries::labels;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::runtime::controller::{Effect, Start};
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::library::TOUR;
 
 /// A lesson with four steps.
 const TERMS: &str = "terms";

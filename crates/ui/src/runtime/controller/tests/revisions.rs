@@ -5,7 +5,7 @@ use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::Command;
 use crate::runtime::controller::Start;
 use raftbank_bank::base::Revision;
-use raftbank_engine::scenario::{Scenario, TextOrigin, play_exactly};
+use raftbank_scenario::{Scenario, TextOrigin, play_exactly};
 
 fn notice(tab: &Tab) -> String {
     tab.controller.screen.notice.as_deref().unwrap_or_default().to_owned()

@@ -173,8 +173,7 @@ fn timeouts_that_were_set_stay_and_a_refusal_offers_longer_ones() {
 #[test]
 fn every_value_is_applied_or_refused_at_its_field() {
     let huge = "9".repeat(40);
-    for field in [&Field::NETWORK[..], &Field::MEMBERS, &Field::TIMING, &[Field::History]].concat()
-    {
+    for field in Field::NUMBERS.into_iter().chain([Field::History]) {
         let mut settings = Settings::open();
         // For one field or another, each of the plain numbers contradicts a second setting.
         for text in ["", "-1", &huge, "0", "1", "20", "5000", "60000"] {

@@ -8,7 +8,7 @@ use crate::model::queries::Condition;
 use crate::model::shortcuts::{self, Focus, GROUPS, Press};
 use crate::platform::address::Display;
 use crate::runtime::controller::Controller;
-use raftbank_engine::scenario::library::{LIBRARY, TOUR};
+use raftbank_scenario::library::{LIBRARY, TOUR};
 use test_effort::effort;
 
 /// Lets a slide play, and returns its caption and result once it has stayed at rest for a while.

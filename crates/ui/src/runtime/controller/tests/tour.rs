@@ -8,9 +8,9 @@ use crate::model::queries::labels::Topic;
 use crate::model::queries::{leader, running};
 use crate::runtime::controller::Controller;
 use raftbank_bank::base::{ServerId, Time};
-use raftbank_engine::scenario::library::{self, TOUR};
-use raftbank_engine::scenario::prose;
 use raftbank_raft::Role;
+use raftbank_scenario::library::{self, TOUR};
+use raftbank_scenario::prose;
 use raftbank_sim::sim::Action;
 use test_effort::effort;
 

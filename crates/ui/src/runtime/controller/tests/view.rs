@@ -11,7 +11,7 @@ use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::platform::address::{Display, Tool};
 use crate::platform::screen_size::ScreenSize;
 use crate::runtime::controller::Effect;
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::library::TOUR;
 
 fn select_server() -> Command {
     Command::Select(Some(Selection::Server("S1".parse().unwrap())))

@@ -48,7 +48,7 @@ fn undo_returns_to_an_unused_bank_that_has_a_branch() {
 #[test]
 fn a_bank_with_only_a_crash_or_a_name_is_kept_after_a_reload() {
     let crash = |session: &mut Session, _: &Site| {
-        session.act(raftbank_engine::scenario::parse_action("crash S1").unwrap()).unwrap();
+        session.act(raftbank_scenario::parse_action("crash S1").unwrap()).unwrap();
     };
     let rename = |session: &mut Session, site: &Site| {
         site.send_to_banks(session, BanksCommand::Rename(session.listing().open, "Mine".into()));
@@ -168,7 +168,7 @@ fn an_opened_bank_has_its_load_and_its_unknown_keys_again() {
     let (site, mut session) = used_bank();
     let first = session.listing().open;
     site.grow_bank(1 << 10);
-    session.act(raftbank_engine::scenario::parse_action("load 5/s").unwrap()).unwrap();
+    session.act(raftbank_scenario::parse_action("load 5/s").unwrap()).unwrap();
     let has_ballast = || site.contents().local.keys().any(|key| key.contains("ballast"));
     site.send(&mut session, START_AGAIN);
     assert!(!session.run.live_world().load().is_on() && !has_ballast());

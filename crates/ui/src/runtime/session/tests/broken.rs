@@ -11,7 +11,7 @@ use crate::platform::address::Display;
 use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Session, bank};
 use raftbank_bank::base::{Identity, Rule, Rules, ServerId};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Config;
 
 const REBUILD: SessionCommand = SessionCommand::Banks(BanksCommand::Rebuild);

@@ -9,7 +9,7 @@ use crate::runtime::session::{
 };
 use raftbank_bank::base::{Identity, Map, Span};
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Config;
 use raftbank_sim::sim::history::{History, Moment};
 use std::cell::{Cell, RefCell};

@@ -1,7 +1,7 @@
 //! Tests that the banks of release 0.3.0 become entries, also from an interrupted replacement.
 
 use super::browser::{Site, balance, pay, stored_balances};
-use crate::compat::stored::replacement::{NEXT, SLOTS};
+use crate::legacy::replacement::{NEXT, SLOTS};
 use crate::model::command::BanksCommand;
 use crate::runtime::session::slots::Slot;
 use crate::runtime::session::{ArchiveError, STEP_KEY};

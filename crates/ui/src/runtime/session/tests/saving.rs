@@ -10,7 +10,7 @@ use crate::model::command::BanksCommand;
 use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Access, ArchiveError, Output, STEP_KEY, SessionError, Storage};
 use raftbank_bank::disk::{Disk, DiskError, Image, format};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Action;
 
 #[test]

@@ -15,7 +15,7 @@ use crate::runtime::controller::Sidebar;
 use crate::runtime::session::ArchiveError;
 use crate::runtime::session::tests::browser::{Site, names};
 use raftbank_bank::base::{Index, Map, ServerId};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::{ActionKind, Chaos};
 
 const WAY_BACK: &str = "Go back to your bank as it was";

@@ -10,7 +10,7 @@ use crate::model::hand_in::HandInCommand;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
-use raftbank_engine::scenario::{Homework, library};
+use raftbank_scenario::{Homework, library};
 use raftbank_sim::sim::Config;
 
 /// The virtual time between two looks at the page, in milliseconds.

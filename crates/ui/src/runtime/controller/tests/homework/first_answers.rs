@@ -1,7 +1,7 @@
 //! Tests that a question gets the answer that the student gave to it, and no other.
 
 use super::*;
-use raftbank_engine::scenario::library::LIBRARY;
+use raftbank_scenario::library::LIBRARY;
 
 fn standing(controller: &mut Controller) -> String {
     controller.page().marking.unwrap().standing

@@ -2,7 +2,7 @@
 
 use super::*;
 use raftbank_bank::base::Revision;
-use raftbank_engine::scenario::{Mark, Submission};
+use raftbank_scenario::{Mark, Submission};
 
 /// A solution of `CHALLENGE` that names no revision, and does not fit revision 5.
 const OF_REVISION_4: &str =

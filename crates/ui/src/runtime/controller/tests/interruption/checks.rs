@@ -14,7 +14,7 @@ use crate::runtime::session::tests::browser::wait;
 use raftbank_bank::bank::{RequestId, Verdict};
 use raftbank_bank::base::{Index, Map, Rule};
 use raftbank_bank::client::Status;
-use raftbank_engine::scenario::{
+use raftbank_scenario::{
     AnswerKey, LessonSource, LessonWork, Mark, Scenario, library, prepare_lesson_exactly,
 };
 use raftbank_sim::sim::{Action, ActionKind, Stamped};

@@ -16,8 +16,8 @@ use crate::model::selection::Panel;
 use crate::model::tamper::{TamperCommand, Tampering};
 use crate::runtime::controller::{OpenPanel, Sidebar};
 use raftbank_bank::base::{Index, ServerId, Time};
-use raftbank_engine::scenario::Homework;
-use raftbank_engine::scenario::library::TOUR;
+use raftbank_scenario::Homework;
+use raftbank_scenario::library::TOUR;
 
 pub(super) struct Flow {
     pub name: &'static str,

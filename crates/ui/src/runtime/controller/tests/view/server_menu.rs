@@ -8,7 +8,7 @@ use crate::model::shortcuts::Shortcut;
 use crate::runtime::controller::Controller;
 use crate::testing::play;
 use raftbank_bank::base::ServerId;
-use raftbank_engine::scenario::library::{Chapter, TOUR};
+use raftbank_scenario::library::{Chapter, TOUR};
 use raftbank_sim::sim::Action;
 
 fn five_servers() -> Controller {

@@ -17,7 +17,7 @@ use checks::{Payment, stored_payments};
 use raftbank_bank::base::random::{Rng, stream};
 use raftbank_bank::base::{Rule, Set};
 use raftbank_bank::disk::{Disk, Image};
-use raftbank_engine::scenario::parse_action;
+use raftbank_scenario::parse_action;
 use raftbank_sim::sim::{Config, Simulation};
 use rand::RngExt;
 use rand::seq::IndexedRandom;
