@@ -160,7 +160,7 @@ fn a_disk_of_the_previous_revision_is_not_trusted_after_a_loss() {
     for damage in ["block/4 removed", "block/4 'garbage'"] {
         let mut bank = Bank::new(older);
         bank.act(&format!("crash S2, edit S2 {damage}"));
-        let refused = bank.0.act(Action::repair(id(2))).unwrap_err().to_string();
+        let refused = bank.0.act(Action::Repair { server: id(2) }).unwrap_err().to_string();
         assert!(refused.contains("older engine"), "{refused}");
         let mut bank = bank.reloaded(Rules::ALL_ON);
         assert!(bank.0.world().server(id(2)).is_none() || bank.abstains(2), "{damage}");
@@ -458,7 +458,7 @@ fn a_repair_is_saved_at_every_step_and_survives_a_power_cut() {
         bank.act(&format!("crash S2, edit S2 {damage} 'garbage'"));
         let mut mirror = Mirror::new(MemoryDisk::new());
         mirror.copy_all(&mut bank.0).unwrap();
-        mirror.act(&mut bank.0, Action::repair(id(2))).unwrap();
+        mirror.act(&mut bank.0, Action::Repair { server: id(2) }).unwrap();
         let end = bank.0.world().now() + Span::secs(3);
         let mut saved = Disks::default();
         while mirror.step_by(&mut bank.0, end) {

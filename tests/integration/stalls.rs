@@ -126,7 +126,7 @@ fn a_stalled_bank_with_an_unreadable_disk_goes_on_after_a_repair_and_another_rel
     };
     let mut disks = stalled.world().disks();
     disks.servers.get_mut(&server).unwrap().insert("junk".into(), "x".into());
-    let repaired = visit(disks, Some(Action::repair(server)));
+    let repaired = visit(disks, Some(Action::Repair { server }));
     assert!(has_refusal(&repaired));
 
     let reloaded = visit(repaired.world().disks(), None);

@@ -178,7 +178,7 @@ impl Comparison {
         match input {
             Input::Request { id, operation, via } => self.network.submit(*id, *operation, *via),
             Input::Action { action, is_users } => {
-                if self.network.act(action.kind()) {
+                if self.network.act(action) {
                     self.faults.push((*at, action.clone()));
                 } else if *is_users {
                     self.skipped.push(SkippedAction { at: *at, action: Action::clone(action) });

@@ -21,7 +21,7 @@ use raftbank_bank::bank::{Ledger, Operation, Outcome, Reply, RequestId, Verdict}
 use raftbank_bank::base::random::{Rng, stream};
 use raftbank_bank::base::{ClientId, Endpoint, Map, ServerId, Time};
 use raftbank_bank::channel::{self, Channel, Fate};
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 use rand::{Rng as _, RngExt};
 use std::collections::BTreeMap;
 
@@ -128,25 +128,25 @@ impl Network {
     }
 
     /// Executes a fault of servers or links, or the end of one. Returns false for any other action.
-    pub(crate) fn act(&mut self, action: ActionKind<'_>) -> bool {
-        match action {
-            ActionKind::Crash { server }
-            | ActionKind::Stop { server }
-            | ActionKind::FillDisk { server } => self.set_power(server, Power::Down),
-            ActionKind::Restart { server } | ActionKind::Resume { server } => {
+    pub(crate) fn act(&mut self, action: &Action) -> bool {
+        match *action {
+            Action::Crash { server } | Action::Stop { server } | Action::FillDisk { server } => {
+                self.set_power(server, Power::Down)
+            }
+            Action::Restart { server } | Action::Resume { server } => {
                 self.set_power(server, Power::Up)
             }
-            ActionKind::Pause { server } => self.set_power(server, Power::Paused),
-            ActionKind::Isolate { server } => {
+            Action::Pause { server } => self.set_power(server, Power::Paused),
+            Action::Isolate { server } => {
                 self.channel.isolate(server, self.machines.keys().copied())
             }
-            ActionKind::Partition { groups } => self.channel.partition(groups.clone()),
-            ActionKind::Heal => self.channel.heal(),
-            ActionKind::Unite => self.channel.unite(),
-            ActionKind::Cut { from, to } => self.channel.cut(from, to),
-            ActionKind::Mend { from, to } => self.channel.restore(from, to),
-            ActionKind::Network { settings } => self.channel.set(settings),
-            ActionKind::Link { from, to, settings } => self.channel.set_link(from, to, settings),
+            Action::Partition { ref groups } => self.channel.partition(groups.clone()),
+            Action::Heal => self.channel.heal(),
+            Action::Unite => self.channel.unite(),
+            Action::Cut { from, to } => self.channel.cut(from, to),
+            Action::Mend { from, to } => self.channel.restore(from, to),
+            Action::Network { settings } => self.channel.set(settings),
+            Action::Link { from, to, settings } => self.channel.set_link(from, to, settings),
             _ => return false,
         }
         true

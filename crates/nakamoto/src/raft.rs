@@ -10,7 +10,7 @@ use raftbank_bank::bank::{Ledger, Operation, Outcome, RequestId, Seen, Verdict};
 use raftbank_bank::base::{Index, ServerId, Time};
 use raftbank_bank::client;
 use raftbank_bank::server::Fact;
-use raftbank_sim::action::{Action, ActionKind};
+use raftbank_sim::action::Action;
 use raftbank_sim::sim::{Disks, Simulation, World};
 use raftbank_sim::trace::{Event, EventKind, StopReason};
 use std::sync::Arc;
@@ -165,13 +165,13 @@ impl RaftSide {
     /// Returns whether the event may have changed the state of a server or a payment.
     fn observe_event(&mut self, Event { at, cause, what, .. }: Event) -> bool {
         match what {
-            EventKind::Acted(action) => match action.kind() {
+            EventKind::Acted(action) => match *action {
                 // Requests are passed on from their client's event, which has their number.
-                ActionKind::Submit { via, .. } => self.via = via,
-                ActionKind::Load { .. } | ActionKind::Chaos { .. } => {}
+                Action::Submit { via, .. } => self.via = via,
+                Action::Load { .. } | Action::Chaos { .. } => {}
                 // A scenario's `leader=` forces (*nudges*) a server's election until the first
                 // block after genesis exists. That is set-up, and no input.
-                ActionKind::Nudge { .. } if self.record.blocks(at).len() == 1 => {}
+                Action::Nudge { .. } if self.record.blocks(at).len() == 1 => {}
                 _ => {
                     self.inputs.push((at, Input::Action { action, is_users: cause.is_none() }));
                     self.record_groups(at);

@@ -105,7 +105,11 @@ fn a_question_has_at_most_one_mark() {
              answer \"No\" if no leader {mark}\n"
         )
     };
-    assert_eq!(parsed(&question("").repeat(2)).unwrap().marks(), [5, 9]);
+    let scenario = parsed(&question("").repeat(2)).unwrap();
+    let marked = scenario.statements().filter_map(|(line, statement)| {
+        matches!(statement, Statement::Answer { is_intended: true, .. }).then_some(line)
+    });
+    assert_eq!(Vec::from_iter(marked), [5, 9]);
     assert_eq!(
         parsed(&question("intended")).unwrap_err().to_string(),
         "line 6, column 1: a question has one intended answer, and line 5 has it already"

@@ -67,7 +67,7 @@ fn a_scenario_without_a_first_comment_has_a_title_and_a_sentence() {
 fn meaning(text: &str) -> String {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let statements: Vec<_> = scenario.statements().collect();
-    format!("{:?}", (Kind::of(text), statements, scenario.views(), scenario.marks()))
+    format!("{:?}", (Kind::of(text), statements))
 }
 
 proptest! {

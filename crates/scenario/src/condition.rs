@@ -5,7 +5,7 @@
 //! the parser reads back. Conditions are evaluated in [`evaluate`](super::evaluate).
 
 use super::ScenarioError;
-use super::shape::{OPERATOR_STARTS, Operator, ServerBalance, Shape};
+use super::comparison::{Comparison, OPERATOR_STARTS, Operator};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{AccountId, ClientId, Index, Membership, ServerId, Term};
 use raftbank_sim::action::cursor::Cursor;
@@ -15,10 +15,6 @@ use raftbank_sim::check::Property;
 use std::fmt;
 
 /// A predicate on a world and its [`Past`](super::Past).
-///
-/// A comparison, such as `S1 term > 2`, and a balance on one server, such as `S3 Alice 100`, have
-/// no variants of their own. Each is an `All` whose parts mean nothing by themselves, so evaluate
-/// and print an `All` as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// `not …`: negation.
@@ -54,6 +50,18 @@ pub enum Condition {
     Broken(Property),
     /// `S1 leads`: the state of one server.
     Server(ServerId, ServerState),
+    /// `S3 Alice 100`: a balance on one server.
+    ServerBalance(ServerBalance),
+    /// `S1 term > 2`: a condition about a number, with an operator.
+    Compare(Comparison),
+}
+
+/// A balance after the blocks that one server has applied. A server that is down has none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServerBalance {
+    pub server: ServerId,
+    pub account: AccountId,
+    pub amount: u64,
 }
 
 /// The status of a request, as a condition tests it.
@@ -260,7 +268,8 @@ fn about_server(id: ServerId, cursor: &mut Cursor<'_>) -> Result<Condition, Scen
             // An account's number is not accepted here, since `S1 2 3` could mean anything.
             let account = word.parse().ok().filter(|_| word.starts_with(char::is_alphabetic));
             let account = account.ok_or_else(|| start.unexpected(A_SERVER_STATE))?;
-            let balance = |amount| ServerBalance { server: id, account, amount }.encode();
+            let balance =
+                |amount| Condition::ServerBalance(ServerBalance { server: id, account, amount });
             return compared(cursor, AN_AMOUNT, &balance);
         }
     };
@@ -281,12 +290,11 @@ fn compared(
     what: &str,
     subject: &dyn Fn(u64) -> Condition,
 ) -> Result<Condition, ScenarioError> {
-    Ok(match Operator::take(cursor) {
-        Some(operator) => {
-            operator.apply(subject(whole_number(cursor, "a number to compare with")?))
-        }
-        None => subject(whole_number(cursor, what)?),
-    })
+    let Some(operator) = Operator::take(cursor) else {
+        return whole_number(cursor, what).map(subject);
+    };
+    let bound = whole_number(cursor, "a number to compare with")?;
+    Ok(Condition::Compare(Comparison { subject: Box::new(subject(bound)), operator, bound }))
 }
 
 /// Parses the index after `mined` or `dropped`. Those ask about one block among many, so there is
@@ -310,27 +318,27 @@ pub(super) fn whole_number(cursor: &mut Cursor<'_>, what: &str) -> Result<u64, S
 
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.shape() {
-            Shape::Compare(comparison) => comparison.fmt(f),
-            Shape::ServerBalance(ServerBalance { server, account, amount }) => {
+        match *self {
+            Self::Compare(ref comparison) => comparison.fmt(f),
+            Self::ServerBalance(ServerBalance { server, account, amount }) => {
                 write!(f, "{server} {account} {amount}")
             }
-            Shape::Not(condition) => write!(f, "not {condition}"),
-            Shape::All(conditions) => join(f, conditions, " and "),
-            Shape::Any(conditions) => join(f, conditions, " or "),
-            Shape::Leader => f.write_str("a leader"),
-            Shape::NoLeader => f.write_str("no leader"),
-            Shape::AllAnswered => f.write_str("all answered"),
-            Shape::AllAgree => f.write_str("all agree"),
-            Shape::Quiet => f.write_str("quiet"),
-            Shape::Total(total) => write!(f, "total {total}"),
-            Shape::Balance(account, balance) => write!(f, "{account} {balance}"),
-            Shape::Answered(client) => write!(f, "{client} answered"),
-            Shape::Retries(client) => write!(f, "{client} retries"),
-            Shape::Request(id, fate) => write!(f, "{id} {fate}"),
-            Shape::Members(membership) => write!(f, "members {membership}"),
-            Shape::Broken(property) => write!(f, "broken \"{property}\""),
-            Shape::Server(server, server_state) => write!(f, "{server} {server_state}"),
+            Self::Not(ref condition) => write!(f, "not {condition}"),
+            Self::All(ref conditions) => join(f, conditions, " and "),
+            Self::Any(ref conditions) => join(f, conditions, " or "),
+            Self::Leader => f.write_str("a leader"),
+            Self::NoLeader => f.write_str("no leader"),
+            Self::AllAnswered => f.write_str("all answered"),
+            Self::AllAgree => f.write_str("all agree"),
+            Self::Quiet => f.write_str("quiet"),
+            Self::Total(total) => write!(f, "total {total}"),
+            Self::Balance(account, balance) => write!(f, "{account} {balance}"),
+            Self::Answered(client) => write!(f, "{client} answered"),
+            Self::Retries(client) => write!(f, "{client} retries"),
+            Self::Request(id, fate) => write!(f, "{id} {fate}"),
+            Self::Members(ref membership) => write!(f, "members {membership}"),
+            Self::Broken(property) => write!(f, "broken \"{property}\""),
+            Self::Server(server, server_state) => write!(f, "{server} {server_state}"),
         }
     }
 }

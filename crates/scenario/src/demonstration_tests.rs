@@ -1,7 +1,6 @@
 //! Tests of what a demonstration needs: one server's balances, `leader`, and faults in
 //! the transcript.
 
-use super::leader_line::LeaderLine;
 use super::statement::statements;
 use super::*;
 use proptest::prelude::*;
@@ -128,8 +127,8 @@ const WITH_LEADER: &[&str] = &[
 fn every_kind_of_action_takes_the_leader() {
     for line in WITH_LEADER {
         let parsed = statements(1, line).unwrap();
-        let resolved =
-            LeaderLine::decode(&parsed[0]).unwrap().resolve(1, ServerId::new(2).unwrap());
+        let [Statement::ActOnLeader(action)] = &parsed[..] else { panic!("{line}: {parsed:?}") };
+        let resolved = action.resolve(1, ServerId::new(2).unwrap());
         let (before, after) = line.rsplit_once("leader").unwrap();
         assert_eq!(resolved.unwrap(), statements(1, &format!("{before}S2{after}")).unwrap());
     }

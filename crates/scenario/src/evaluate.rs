@@ -4,8 +4,8 @@
 //! server that has applied the most blocks, among those that are up.
 
 use super::Past;
+use super::condition::ServerBalance;
 use super::condition::{Condition, Fate, ServerState};
-use super::shape::{ServerBalance, Shape};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{ClientId, ServerId};
 use raftbank_bank::client::{RequestState, Status};
@@ -17,55 +17,55 @@ impl Condition {
     /// Whether the condition is true of a world now. `past` holds what the world does not keep,
     /// such as the blocks that were dropped.
     pub fn holds(&self, world: &World, past: &Past) -> bool {
-        match self.shape() {
-            Shape::Compare(comparison) => {
+        match *self {
+            Self::Compare(ref comparison) => {
                 comparison.accepts(comparison.subject.measure(world, past))
             }
-            Shape::Not(condition) => !condition.holds(world, past),
-            Shape::All(conditions) => conditions.iter().all(|part| part.holds(world, past)),
-            Shape::Any(conditions) => conditions.iter().any(|part| part.holds(world, past)),
-            Shape::Leader => latest_term_has_leader(world),
-            Shape::NoLeader => !latest_term_has_leader(world),
-            Shape::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
-            Shape::AllAgree => all_agree(world),
-            Shape::Quiet => {
+            Self::Not(ref condition) => !condition.holds(world, past),
+            Self::All(ref conditions) => conditions.iter().all(|part| part.holds(world, past)),
+            Self::Any(ref conditions) => conditions.iter().any(|part| part.holds(world, past)),
+            Self::Leader => latest_term_has_leader(world),
+            Self::NoLeader => !latest_term_has_leader(world),
+            Self::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
+            Self::AllAgree => all_agree(world),
+            Self::Quiet => {
                 Self::AllAnswered.holds(world, past)
                     && all_agree(world)
                     && (past.former_meanings.quiet_ignores_disks || all_stored(world))
             }
-            Shape::Members(membership) => most_advanced(world).is_some_and(|server| {
+            Self::Members(ref membership) => most_advanced(world).is_some_and(|server| {
                 // A membership only counts once the block that introduces it is committed.
                 let raft = server.raft();
                 raft.membership() == membership && raft.membership_index() <= raft.commit()
             }),
-            Shape::Total(amount)
-            | Shape::Balance(_, amount)
-            | Shape::ServerBalance(ServerBalance { amount, .. }) => {
+            Self::Total(amount)
+            | Self::Balance(_, amount)
+            | Self::ServerBalance(ServerBalance { amount, .. }) => {
                 self.measure(world, past) == Some(amount)
             }
-            Shape::Answered(client) => {
+            Self::Answered(client) => {
                 world.client(client).is_some_and(|client| client.unanswered() == 0)
             }
-            Shape::Retries(client) => {
+            Self::Retries(client) => {
                 requests(world, client).iter().any(|request| Fate::Retries.holds(request))
             }
-            Shape::Request(id, fate) => requests(world, id.client)
+            Self::Request(id, fate) => requests(world, id.client)
                 .iter()
                 .any(|request| request.request.id == id && fate.holds(request)),
-            Shape::Broken(property) => past.broken.contains(&property),
-            Shape::Server(server, server_state) => server_state.holds(server, world, past),
+            Self::Broken(property) => past.broken.contains(&property),
+            Self::Server(server, server_state) => server_state.holds(server, world, past),
         }
     }
 
     /// Returns the number in the world that the condition is about, if there is one.
     fn measure(&self, world: &World, past: &Past) -> Option<u64> {
-        match self.shape() {
-            Shape::Total(_) => Some(past.tested_chain(world)?.total()),
-            Shape::Balance(account, _) => past.tested_chain(world)?.balance(account),
-            Shape::ServerBalance(ServerBalance { server, account, .. }) => {
+        match *self {
+            Self::Total(_) => Some(past.tested_chain(world)?.total()),
+            Self::Balance(account, _) => past.tested_chain(world)?.balance(account),
+            Self::ServerBalance(ServerBalance { server, account, .. }) => {
                 world.server(server)?.committed_ledger().balance(account)
             }
-            Shape::Request(id, _) => {
+            Self::Request(id, _) => {
                 let requests = requests(world, id.client);
                 match requests.iter().find(|request| request.request.id == id)?.status {
                     Status::Done { verdict: Verdict::Balance { committed, .. }, .. } => {
@@ -74,7 +74,7 @@ impl Condition {
                     _ => None,
                 }
             }
-            Shape::Server(id, state) => {
+            Self::Server(id, state) => {
                 let raft = world.server(id)?.raft();
                 match state {
                     ServerState::Term(_) => Some(raft.term().0),
@@ -97,10 +97,10 @@ impl Condition {
 
     /// Like [`Self::instead`], with the balances that [`Self::holds`] tests.
     pub(super) fn actual(&self, world: &World, past: &Past) -> String {
-        match self.shape() {
-            Shape::Compare(comparison) => comparison.subject.actual(world, past),
-            Shape::Not(condition) => condition.actual(world, past),
-            Shape::All(conditions) | Shape::Any(conditions) => {
+        match *self {
+            Self::Compare(ref comparison) => comparison.subject.actual(world, past),
+            Self::Not(ref condition) => condition.actual(world, past),
+            Self::All(ref conditions) | Self::Any(ref conditions) => {
                 // Several parts often describe the same state, which is said only once.
                 let mut all: Vec<String> = Vec::new();
                 for instead in conditions.iter().map(|condition| condition.actual(world, past)) {
@@ -110,16 +110,16 @@ impl Condition {
                 }
                 all.concat()
             }
-            Shape::ServerBalance(balance) => format!("; {}", balance.actual(world)),
-            Shape::Members(_) => match most_advanced(world) {
+            Self::ServerBalance(balance) => format!("; {}", balance.actual(world)),
+            Self::Members(_) => match most_advanced(world) {
                 Some(server) => format!("; the members are {}", server.raft().membership()),
                 None => "; no server is up".to_owned(),
             },
-            Shape::Total(_) | Shape::Balance(..) => match past.tested_chain(world) {
+            Self::Total(_) | Self::Balance(..) => match past.tested_chain(world) {
                 Some(chain) => format!("; {chain}"),
                 None => "; no server is up".to_owned(),
             },
-            Shape::Request(id, _) => {
+            Self::Request(id, _) => {
                 let requests = requests(world, id.client);
                 match requests.iter().find(|request| request.request.id == id) {
                     Some(RequestState { status: Status::Done { verdict, .. }, .. }) => {
@@ -142,33 +142,33 @@ impl Condition {
     pub fn unknown_name(&self, world: &World) -> Option<String> {
         let no_server = |id: ServerId| world.node(id).is_none().then(|| id.to_string());
         let no_client = |id: ClientId| world.client(id).is_none().then(|| id.to_string());
-        match self.shape() {
-            Shape::Compare(comparison) => comparison.subject.unknown_name(world),
-            Shape::Not(condition) => condition.unknown_name(world),
-            Shape::All(conditions) | Shape::Any(conditions) => {
+        match *self {
+            Self::Compare(ref comparison) => comparison.subject.unknown_name(world),
+            Self::Not(ref condition) => condition.unknown_name(world),
+            Self::All(ref conditions) | Self::Any(ref conditions) => {
                 conditions.iter().find_map(|condition| condition.unknown_name(world))
             }
-            Shape::Server(id, ServerState::Follows(other) | ServerState::Voted(other)) => {
+            Self::Server(id, ServerState::Follows(other) | ServerState::Voted(other)) => {
                 no_server(id).or(no_server(other))
             }
-            Shape::Server(id, _) => no_server(id),
-            Shape::ServerBalance(ServerBalance { server, account, amount }) => {
+            Self::Server(id, _) => no_server(id),
+            Self::ServerBalance(ServerBalance { server, account, amount }) => {
                 no_server(server).or_else(|| Self::Balance(account, amount).unknown_name(world))
             }
-            Shape::Answered(id) | Shape::Retries(id) => no_client(id),
-            Shape::Request(id, _) => no_client(id.client),
-            Shape::Balance(account, _) => {
+            Self::Answered(id) | Self::Retries(id) => no_client(id),
+            Self::Request(id, _) => no_client(id.client),
+            Self::Balance(account, _) => {
                 let owner = world.clients().find(|client| client.id().account() == account);
                 owner.is_none().then(|| account.to_string())
             }
-            Shape::Leader
-            | Shape::NoLeader
-            | Shape::AllAnswered
-            | Shape::AllAgree
-            | Shape::Quiet
-            | Shape::Members(_)
-            | Shape::Broken(_)
-            | Shape::Total(_) => None,
+            Self::Leader
+            | Self::NoLeader
+            | Self::AllAnswered
+            | Self::AllAgree
+            | Self::Quiet
+            | Self::Members(_)
+            | Self::Broken(_)
+            | Self::Total(_) => None,
         }
     }
 }

@@ -3,23 +3,23 @@
 use raftbank_bank::base::random::percent;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::Groups;
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 use raftbank_sim::sim::World;
 use raftbank_text::list;
 
 /// Returns the line for an action that begins or ends a fault. `world` is the one after it.
-pub(super) fn describe(action: ActionKind, world: &World, was_partitioned: bool) -> Option<String> {
+pub(super) fn describe(action: &Action, world: &World, was_partitioned: bool) -> Option<String> {
     let servers = world.nodes().map(|(id, _)| id);
-    Some(match action {
-        ActionKind::Partition { groups } => {
+    Some(match *action {
+        Action::Partition { ref groups } => {
             format!("the network is partitioned: {}", sides(groups, servers))
         }
-        ActionKind::Isolate { server } => format!("{server}'s links to the other servers are cut"),
-        ActionKind::Heal => match world.channel().settings().loss {
+        Action::Isolate { server } => format!("{server}'s links to the other servers are cut"),
+        Action::Heal => match world.channel().settings().loss {
             0 => "the network heals".to_owned(),
             loss => format!("the network heals, but still loses {} of the messages", percent(loss)),
         },
-        ActionKind::Unite => {
+        Action::Unite => {
             let what =
                 if was_partitioned { "the partition ends" } else { "there is no partition to end" };
             match cut_links(world) {
@@ -28,34 +28,34 @@ pub(super) fn describe(action: ActionKind, world: &World, was_partitioned: bool)
                 None => what.to_owned(),
             }
         }
-        ActionKind::Cut { from, to } => format!("the link {from} → {to} is cut"),
-        ActionKind::Mend { from, to } if world.channel().passes(from, to).is_err() => {
+        Action::Cut { from, to } => format!("the link {from} → {to} is cut"),
+        Action::Mend { from, to } if world.channel().passes(from, to).is_err() => {
             format!("the link {from} → {to} is mended, but the partition still blocks it")
         }
-        ActionKind::Mend { from, to } => format!("the link {from} → {to} is mended"),
-        ActionKind::Network { settings } => format!("the network now has {settings}"),
-        ActionKind::Link { from, to, settings: Some(settings) } => {
+        Action::Mend { from, to } => format!("the link {from} → {to} is mended"),
+        Action::Network { settings } => format!("the network now has {settings}"),
+        Action::Link { from, to, settings: Some(settings) } => {
             format!("the link {from} → {to} now has {settings}")
         }
-        ActionKind::Link { from, to, settings: None } => {
+        Action::Link { from, to, settings: None } => {
             format!("the link {from} → {to} is like the others again")
         }
-        ActionKind::Pause { server } => format!("{server} pauses"),
-        ActionKind::Resume { server } => format!("{server} resumes"),
-        ActionKind::Clock { server, rate } => {
+        Action::Pause { server } => format!("{server} pauses"),
+        Action::Resume { server } => format!("{server} resumes"),
+        Action::Clock { server, rate } => {
             format!("{server}'s clock now runs at {}", percent(rate))
         }
-        ActionKind::DiskSync { server, sync } => format!("{server}'s disk now syncs in {sync}"),
-        ActionKind::Edit { server, key, value: Some(_) } => {
+        Action::DiskSync { server, sync } => format!("{server}'s disk now syncs in {sync}"),
+        Action::Edit { server, ref key, value: Some(_) } => {
             format!("{key:?} is edited on {server}'s disk")
         }
-        ActionKind::Edit { server, key, value: None } => {
+        Action::Edit { server, ref key, value: None } => {
             format!("{key:?} is removed from {server}'s disk")
         }
-        ActionKind::Lie { server, trick: Some(trick) } => {
+        Action::Lie { server, trick: Some(trick) } => {
             format!("{server} begins to lie: {trick}")
         }
-        ActionKind::Lie { server, trick: None } => format!("{server} no longer lies"),
+        Action::Lie { server, trick: None } => format!("{server} no longer lies"),
         _ => return None,
     })
 }

@@ -20,7 +20,7 @@ use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::values::{A_SPAN, number};
 use raftbank_sim::action::{Chaos, parse_action};
-use raftbank_sim::sim::{Action, ActionKind, Stamped, World};
+use raftbank_sim::sim::{Action, Stamped, World};
 use std::fmt;
 
 /// The task of a challenge.
@@ -94,9 +94,9 @@ impl Goal {
     /// mode (random faults) is not if anything is forbidden, since it could take that action on the
     /// reader's behalf.
     pub fn is_fair(&self, action: &Action) -> bool {
-        match action.kind() {
-            ActionKind::Lie { .. } => false,
-            ActionKind::Chaos { strength } => strength == Chaos::Off || self.forbidden.is_empty(),
+        match *action {
+            Action::Lie { .. } => false,
+            Action::Chaos { strength } => strength == Chaos::Off || self.forbidden.is_empty(),
             _ => true,
         }
     }

@@ -55,7 +55,12 @@ impl Scenario {
             (Difference::Settings, Cluster(_) | Seek(_))
             | (
                 Difference::Start,
-                Act(_) | Change { .. } | Run(_) | RunSteps { .. } | RunUntil { .. },
+                Act(_)
+                | ActOnLeader(_)
+                | Change { .. }
+                | Run(_)
+                | RunSteps { .. }
+                | RunUntil { .. },
             )
             | (Difference::Forbidden, Forbid(_)) => Some(statement.clone()),
             _ => None,
@@ -71,12 +76,9 @@ impl Scenario {
         let statements = self.statements().map(|(_, statement)| statement);
         let statements = statements.take_while(|statement| **statement != Statement::Solution);
         let statements: Vec<_> = statements.filter_map(without_wording).collect();
-        // A view is no statement, but its settings can decide an answer.
-        let words = self.written_lines().map(|line| Vec::from_iter(line.split_whitespace()));
-        let views: Vec<_> = words.filter(|words| words.first() == Some(&"show")).collect();
         // Without its `revision=`, a challenge could be solved on another engine.
         let pins: Vec<bool> = self.revision_pins().collect();
-        Hash::of(format!("{statements:?} {views:?} {pins:?}").as_bytes())
+        Hash::of(format!("{statements:?} {pins:?}").as_bytes())
     }
 
     /// Returns a digest of the text, by which authors recognise their own challenge. Indentation
@@ -97,7 +99,7 @@ fn without_wording(statement: &Statement) -> Option<Statement> {
         Step(_) => Some(Step(String::new())),
         Predict(_) => Some(Predict(String::new())),
         Answer { condition, .. } => {
-            Some(Answer { text: String::new(), condition: condition.clone() })
+            Some(Answer { text: String::new(), condition: condition.clone(), is_intended: false })
         }
         Goal(goal) => {
             Some(Goal(Box::new(super::Goal { sentence: String::new(), ..(**goal).clone() })))

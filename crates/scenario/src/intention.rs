@@ -10,9 +10,6 @@ use super::{Preparation, Scenario, ScenarioError, Statement};
 use raftbank_bank::base::{Rule, Rules};
 use raftbank_sim::sim::Simulation;
 
-/// The last word of an intended answer's line.
-pub(super) const MARK: &str = "intended";
-
 /// The sets of extensions that an inquiry switches off, in this order.
 const SUSPECTS: [&[Rule]; 5] = [
     &[Rule::PreVote],
@@ -23,27 +20,13 @@ const SUSPECTS: [&[Rule]; 5] = [
 ];
 
 impl Scenario {
-    /// Returns the lines of the intended answers.
-    pub(super) fn marks(&self) -> Vec<usize> {
-        // `Statement::Answer` is released and cannot gain a field, so the source is read again. No
-        // condition ends with the mark's letters.
-        let source = self.written_lines();
-        let written = source.filter(|text| text.split_whitespace().next() == Some("answer"));
-        let parsed = self
-            .statements()
-            .filter(|(_, statement)| matches!(statement, Statement::Answer { .. }));
-        let marked = written.zip(parsed).filter(|(text, _)| text.ends_with(MARK));
-        marked.map(|(_, (line, _))| line).collect()
-    }
-
     /// Rejects a question with more than one intended answer.
     pub(super) fn check_marks(&self) -> Result<(), ScenarioError> {
-        let marks = self.marks();
         let mut first = None;
         for (line, statement) in self.statements() {
             if matches!(statement, Statement::Predict(_)) {
                 first = None;
-            } else if marks.contains(&line)
+            } else if matches!(statement, Statement::Answer { is_intended: true, .. })
                 && let Some(first) = first.replace(line)
             {
                 return Err(PlayError::SecondMark { first }.at(line));

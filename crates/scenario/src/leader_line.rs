@@ -11,15 +11,15 @@ use raftbank_sim::action::cursor::Cursor;
 const LEADER: &str = "leader";
 
 /// The text of a line on both sides of `leader`.
-#[derive(Clone, Copy)]
-pub(crate) struct LeaderLine<'a> {
-    pub before: &'a str,
-    pub after: &'a str,
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeaderLine {
+    before: String,
+    after: String,
 }
 
-impl<'a> LeaderLine<'a> {
+impl LeaderLine {
     /// Parses a line that [`actions`] has refused. Returns that `refusal` unless `leader` caused it.
-    pub(super) fn parse(text: &'a str, refusal: ScenarioError) -> Result<Self, ScenarioError> {
+    pub(super) fn parse(text: &str, refusal: ScenarioError) -> Result<Self, ScenarioError> {
         let Some(found) = Self::find(text) else { return Err(refusal) };
 
         // The syntax is checked with a server that the line does not name already.
@@ -28,7 +28,7 @@ impl<'a> LeaderLine<'a> {
         let stand_in =
             ServerId::first(MAX_SERVERS).min_by_key(is_named).expect("there are servers");
         let Err(mut error) = found.resolve(refusal.line, stand_in) else {
-            return Ok(Self { before: found.before.trim_start(), ..found });
+            return Ok(Self { before: found.before.trim_start().to_owned(), ..found });
         };
 
         // If a server gets the parser no further, something else is wrong.
@@ -37,7 +37,7 @@ impl<'a> LeaderLine<'a> {
             return Err(if quotes_a_word { refusal } else { error });
         }
         error.column += LEADER.len() - stand_in.to_string().len();
-        if Self::find(found.after).is_some() {
+        if Self::find(&found.after).is_some() {
             let at = found.before.len();
             return Err(Cursor::new(error.line, text).error(at, "the leader is named twice"));
         }
@@ -46,7 +46,7 @@ impl<'a> LeaderLine<'a> {
 
     /// Returns the line's actions for the case that this server leads.
     pub(super) fn resolve(
-        self,
+        &self,
         line: usize,
         leader: ServerId,
     ) -> Result<Vec<Statement>, ScenarioError> {
@@ -54,18 +54,21 @@ impl<'a> LeaderLine<'a> {
     }
 
     /// Returns the line with a server's name in place of `leader`.
-    pub(super) fn with_name(self, server: ServerId) -> String {
+    pub(super) fn with_name(&self, server: ServerId) -> String {
         format!("{}{server}{}", self.before, self.after)
     }
 
     /// Whether the action is only possible for a server that is down.
-    pub(super) fn needs_stopped_server(self) -> bool {
+    pub(super) fn needs_stopped_server(&self) -> bool {
         matches!(self.before.split_whitespace().next(), Some("restart" | "edit" | "change"))
     }
 
     /// Splits a text at the first `leader` that is a whole word.
-    pub(super) fn find(text: &'a str) -> Option<Self> {
-        let split = |(at, _)| Self { before: &text[..at], after: &text[at + LEADER.len()..] };
+    pub(super) fn find(text: &str) -> Option<Self> {
+        let split = |(at, _)| Self {
+            before: text[..at].to_owned(),
+            after: text[at + LEADER.len()..].to_owned(),
+        };
         text.to_ascii_lowercase().match_indices(LEADER).map(split).find(|line| {
             line.before.ends_with(is_separator)
                 && line.after.chars().next().is_none_or(is_separator)

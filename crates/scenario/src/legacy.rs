@@ -1,10 +1,6 @@
 //! The former titles and first lines (*claims*) of lessons, by which old links and files still find
 //! their lesson.
 
-mod comparison;
-mod leader_line;
-mod server_balance;
-
 /// Lesson titles of release 0.2.0 that have changed, each with the lesson's name.
 const FORMER_TITLES: &[(&str, &str)] = &[
     ("When is a payment final?", "when_is_a_payment_final"),

@@ -11,7 +11,7 @@ use super::error::PlayError;
 use super::goal::{Attempt, Goal, Outcome};
 use super::other_side::OtherSide;
 use super::playback::{Answer, Challenge, Moment, Question, Step};
-use super::view::Show;
+use super::view::View;
 use super::{Past, Playback, Scenario, ScenarioError};
 use raftbank_bank::base::Endpoint;
 use raftbank_sim::sim::Simulation;
@@ -27,9 +27,6 @@ pub(super) struct LessonBuilder {
     /// The question of the current step.
     asked: Option<OpenQuestion>,
     stage: Stage,
-    /// The view that the current step's `show` line opens, and the one for the next step.
-    view: Option<Show>,
-    pub(super) next_view: Option<Show>,
     /// The line of an intended answer that the run has failed to make the only right one.
     pub(super) missed_mark: Option<usize>,
     /// The lesson's conclusion.
@@ -54,7 +51,7 @@ impl State<'_> {
     pub(super) fn evaluate(
         &mut self,
         conditions: &[&Condition],
-        view: Option<Show>,
+        view: Option<View>,
     ) -> Result<(Vec<bool>, String), PlayError> {
         let Some(first) = conditions.first() else { return Ok(Default::default()) };
         if let Some(side) = OtherSide::of(view, self.simulation, self.steps_left)? {
@@ -111,10 +108,10 @@ impl LessonBuilder {
     pub(super) fn step(&mut self, sentence: &str, simulation: &Simulation) {
         let now = Moment::of(simulation);
         self.stage = Stage::Open(false);
-        self.view = self.next_view.take();
         self.steps.push(Step {
             sentence: sentence.to_owned(),
             caption: None,
+            view: None,
             spotlight: Vec::new(),
             question: None,
             from: now,
@@ -124,8 +121,12 @@ impl LessonBuilder {
     }
 
     /// Returns the view of the current step, until the next step or the conclusion.
-    pub(super) fn view(&self) -> Option<Show> {
-        if matches!(self.stage, Stage::None) { None } else { self.view }
+    pub(super) fn view(&self) -> Option<View> {
+        if matches!(self.stage, Stage::None) { None } else { self.steps.last()?.view }
+    }
+
+    pub(super) fn show(&mut self, view: View) {
+        self.current().view = Some(view);
     }
 
     pub(super) fn spotlight(&mut self, endpoints: &[Endpoint]) {
@@ -205,7 +206,8 @@ impl LessonBuilder {
     fn ending(&self, state: &mut State) -> Result<Ending, PlayError> {
         let answers = self.asked.iter().flat_map(|asked| &asked.answers);
         let conditions: Vec<&Condition> = answers.map(|(_, condition)| condition).collect();
-        let (truths, instead) = state.evaluate(&conditions, self.view)?;
+        let (truths, instead) =
+            state.evaluate(&conditions, self.steps.last().and_then(|step| step.view))?;
         let right = (0..truths.len()).filter(|place| truths[*place]).collect();
         Ok(Ending { at: Moment::of(state.simulation), right, instead })
     }
@@ -297,8 +299,16 @@ impl LessonBuilder {
         if steps.is_empty() && challenge.is_none() {
             let from = self.opened.expect("the world was set up");
             let sentence = summary.unwrap_or("Watch what happens.").to_owned();
-            let (caption, spotlight, question) = (None, Vec::new(), None);
-            steps.push(Step { sentence, caption, spotlight, question, from, stop: end, to: end });
+            steps.push(Step {
+                sentence,
+                caption: None,
+                view: None,
+                spotlight: Vec::new(),
+                question: None,
+                from,
+                stop: end,
+                to: end,
+            });
         }
         Playback {
             title: scenario.title().or(summary).unwrap_or(UNTITLED).to_owned(),

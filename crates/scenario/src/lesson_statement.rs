@@ -6,7 +6,6 @@
 use super::ScenarioError;
 use super::condition::condition;
 use super::goal::{forbidden, goal};
-use super::intention::MARK;
 use super::seek::seek;
 use super::statement::Statement;
 use raftbank_bank::base::Endpoint;
@@ -36,8 +35,7 @@ pub(super) fn lesson_statement(
             let text = keyword_and_text(cursor, "an answer")?;
             cursor.require("if")?;
             let condition = condition(cursor)?;
-            cursor.take(MARK);
-            Statement::Answer { text, condition }
+            Statement::Answer { text, condition, is_intended: cursor.take("intended") }
         }
         "goal" => {
             let sentence = keyword_and_text(cursor, "the task")?;

@@ -31,11 +31,11 @@
 
 mod action_line;
 mod advice;
-mod annotations;
 #[cfg(test)]
 mod author_tests;
 mod chain_end;
 mod comment;
+mod comparison;
 mod condition;
 #[cfg(test)]
 mod demonstration_tests;
@@ -50,7 +50,7 @@ mod hand_in;
 mod homework;
 mod identity;
 mod intention;
-pub(crate) mod leader_line;
+mod leader_line;
 mod legacy;
 mod lesson_builder;
 mod lesson_statement;
@@ -79,9 +79,8 @@ mod runner;
 pub mod saved_state;
 mod script;
 mod seek;
-pub(crate) mod shape;
 mod slow_election;
-pub(crate) mod statement;
+mod statement;
 mod submission;
 mod summary;
 mod tally;
@@ -92,7 +91,8 @@ mod transcript;
 mod truth_tests;
 mod view;
 
-pub use condition::{Condition, Fate, ServerState};
+pub use comparison::{Comparison, Operator};
+pub use condition::{Condition, Fate, ServerBalance, ServerState};
 pub use export::to_text;
 #[doc(hidden)]
 pub use first_answer::FirstAnswer;
@@ -100,6 +100,7 @@ pub use goal::{Attempt, Forbidden, Goal, Outcome};
 pub use hand_in::*;
 pub use homework::*;
 pub use identity::Difference;
+pub use leader_line::LeaderLine;
 pub use opening::Opening;
 pub use other_side::ATTACK_SPAN_MAX;
 pub use past::Past;

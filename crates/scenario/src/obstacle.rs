@@ -5,7 +5,6 @@
 
 use super::Past;
 use super::condition::{Condition, ServerState};
-use super::shape::Shape;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::ServerId;
 use raftbank_bank::client::Status;
@@ -17,37 +16,37 @@ impl Condition {
     /// Explains why the condition, which must be false, does not hold.
     pub(super) fn obstacle(&self, world: &World, past: &Past) -> String {
         let holds = |part: &&Self| part.holds(world, past);
-        match self.shape() {
-            Shape::All(all) => match all.iter().find(|part| !holds(part)) {
+        match *self {
+            Self::All(ref all) => match all.iter().find(|part| !holds(part)) {
                 Some(missing) => missing.obstacle(world, past),
                 None => String::new(),
             },
-            Shape::Any(any) => {
+            Self::Any(ref any) => {
                 // Explain the alternative of which the most parts already hold.
-                let near = |choice: &&Self| match choice.shape() {
-                    Shape::All(all) => all.iter().filter(holds).count(),
+                let near = |choice: &&Self| match **choice {
+                    Self::All(ref all) => all.iter().filter(holds).count(),
                     _ => 0,
                 };
                 // Among equally close alternatives, the first is chosen.
                 let nearest = any.iter().rev().max_by_key(near);
                 nearest.map_or_else(String::new, |choice| choice.obstacle(world, past))
             }
-            Shape::Not(negated) => match negated.shape() {
-                Shape::Server(server, ServerState::Leads) => format!("{server} still leads."),
-                Shape::Balance(account, balance) => format!("{account} still has {balance}."),
+            Self::Not(ref negated) => match **negated {
+                Self::Server(server, ServerState::Leads) => format!("{server} still leads."),
+                Self::Balance(account, balance) => format!("{account} still has {balance}."),
                 _ => format!("'{negated}' still holds."),
             },
-            Shape::ServerBalance(balance) => format!("{}.", balance.actual(world)),
-            Shape::NoLeader => leaders(world, ""),
-            Shape::Server(server, ServerState::Leads | ServerState::Dropped(_))
+            Self::ServerBalance(balance) => format!("{}.", balance.actual(world)),
+            Self::NoLeader => leaders(world, ""),
+            Self::Server(server, ServerState::Leads | ServerState::Dropped(_))
                 if world.server(server).is_none() =>
             {
                 format!("{server} is down.")
             }
-            Shape::Leader | Shape::Server(_, ServerState::Leads) => leaders(world, "Only "),
-            Shape::Server(server, ServerState::Dropped(_)) => not_dropped(world, past, server),
-            Shape::Request(id, _) => answer(world, id),
-            Shape::Broken(property) => not_violated(property),
+            Self::Leader | Self::Server(_, ServerState::Leads) => leaders(world, "Only "),
+            Self::Server(server, ServerState::Dropped(_)) => not_dropped(world, past, server),
+            Self::Request(id, _) => answer(world, id),
+            Self::Broken(property) => not_violated(property),
             _ => format!("'{self}' does not hold."),
         }
     }

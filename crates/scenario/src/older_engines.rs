@@ -4,12 +4,13 @@
 //! A scenario that depends on exact timing passes only on the revision that it was written for.
 //! [`TextOrigin`](super::TextOrigin) says what becomes of such a pass.
 
-use super::leader_line::LeaderLine;
-use super::shape::Shape;
 use super::{Condition, Scenario, ScenarioError, ServerState, Statement};
 use raftbank_bank::base::{Change, Revision, Rules};
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 use raftbank_sim::sim::Simulation;
+
+/// The revision of release 0.2.0, which introduced `show`.
+const FIRST_WITH_SHOW: Revision = Revision(2);
 
 /// The revision of release 0.5.0, which introduced `intended`.
 const FIRST_WITH_INTENDED: Revision = Revision(5);
@@ -29,23 +30,16 @@ impl Scenario {
             return None;
         }
 
-        // Two features date a scenario. The oldest revision (release 0.1.0) allowed only one
-        // `cluster`, and `show` lines came after `UNSTATED` (release 0.1.1).
+        // The oldest revision (release 0.1.0) allowed only one `cluster`.
         let revision = Revision(self.opening().config.rules.revision.0.checked_sub(1)?);
         let is_oldest = revision == Revision::OLDEST;
         let is_cluster = |statement: &Statement| matches!(statement, Statement::Cluster(_));
         let clusters = self.statements().filter(|(_, statement)| is_cluster(statement)).count();
-        let has_views = self.views().iter().any(Option::is_some);
-        if (clusters > 1 && is_oldest) || (has_views && revision <= Revision::UNSTATED) {
+        if clusters > 1 && is_oldest {
             return None;
         }
 
-        // An intended answer must not pass on an engine that its author cannot have had.
-        if revision < FIRST_WITH_INTENDED && !self.marks().is_empty() {
-            return None;
-        }
-
-        // Nor may a solution pass only because `forbid crash leader` did nothing there.
+        // A solution must not pass only because `forbid crash leader` did nothing there.
         let forbade_leader = self.opening().config.rules.has(Change::ForbidLeader)
             && self.statements().any(|(_, statement)| forbids_leader(statement));
         if forbade_leader && failure.is_some_and(|failure| self.is_goal_at(failure.line)) {
@@ -94,19 +88,19 @@ impl Scenario {
 fn first_revision(statement: &Statement) -> Revision {
     use Statement::{Act, Because, Caption, Hint, Know, Later, Spotlight, Success};
     match statement {
-        Act(action) => match action.kind() {
+        Act(action) => match *action {
             // Repairs arrived together with these two changes of the engine.
-            ActionKind::Repair { .. } => Change::RecordLogEnd.since(),
-            ActionKind::CancelRepair { .. } | ActionKind::DiskSync { .. } => {
-                Change::SafeRepair.since()
-            }
+            Action::Repair { .. } => Change::RecordLogEnd.since(),
+            Action::CancelRepair { .. } | Action::DiskSync { .. } => Change::SafeRepair.since(),
             _ => Revision::OLDEST,
         },
         Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
             Revision::UNSTATED
         }
-        _ if LeaderLine::decode(statement).is_some() => FIRST_WITH_LEADER,
+        Statement::ActOnLeader(_) => FIRST_WITH_LEADER,
         _ if condition_of(statement).is_some_and(has_server_balance) => FIRST_WITH_SERVER_BALANCES,
+        Statement::Answer { is_intended: true, .. } => FIRST_WITH_INTENDED,
+        Statement::Show(_) => FIRST_WITH_SHOW,
         _ => Revision::OLDEST,
     }
 }
@@ -127,19 +121,23 @@ fn condition_of(statement: &Statement) -> Option<&Condition> {
 }
 
 fn has_server_balance(condition: &Condition) -> bool {
-    match condition.shape() {
-        Shape::ServerBalance(_) => true,
-        Shape::Compare(comparison) => has_server_balance(comparison.subject),
-        Shape::Not(negated) => has_server_balance(negated),
-        Shape::All(parts) | Shape::Any(parts) => parts.iter().any(has_server_balance),
+    match *condition {
+        Condition::ServerBalance(_) => true,
+        Condition::Compare(ref comparison) => has_server_balance(&comparison.subject),
+        Condition::Not(ref negated) => has_server_balance(negated),
+        Condition::All(ref parts) | Condition::Any(ref parts) => {
+            parts.iter().any(has_server_balance)
+        }
         _ => false,
     }
 }
 
 fn expects_violation(condition: &Condition) -> bool {
-    match condition.shape() {
-        Shape::Broken(_) | Shape::Server(_, ServerState::Convicted) => true,
-        Shape::All(parts) | Shape::Any(parts) => parts.iter().any(expects_violation),
+    match *condition {
+        Condition::Broken(_) | Condition::Server(_, ServerState::Convicted) => true,
+        Condition::All(ref parts) | Condition::Any(ref parts) => {
+            parts.iter().any(expects_violation)
+        }
         _ => false,
     }
 }

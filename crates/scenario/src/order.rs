@@ -48,38 +48,21 @@ struct OpenQuestion {
     is_explained: bool,
 }
 
-/// Rejects misplaced statements. `shows` holds the numbers of the `show` lines, each of which opens
-/// a view during a step.
-pub(super) fn check(
-    statements: &[(usize, &Statement)],
-    shows: &[usize],
-) -> Result<(), ScenarioError> {
+/// Rejects misplaced statements.
+pub(super) fn check(statements: &[(usize, &Statement)]) -> Result<(), ScenarioError> {
     let error =
         |line, error: OrderError| ScenarioError { line, column: 1, message: error.to_string() };
-
-    // A `show` line is no statement, so it is merged in by its number, as `None`.
-    let mut lines: Vec<_> =
-        statements.iter().map(|&(line, statement)| (line, Some(statement))).collect();
-    lines.extend(shows.iter().map(|line| (*line, None)));
-    lines.sort_by_key(|(line, _)| *line);
 
     let mut part = Part::Head;
     let mut clusters = Vec::new();
     let mut has_view = false;
-    for (position, (line, statement)) in lines.into_iter().enumerate() {
-        let Some(statement) = statement else {
-            if part != Part::StepHeader {
-                return Err(error(line, OrderError::NotDirectlyAfter("show", "step")));
-            }
-            if std::mem::replace(&mut has_view, true) {
-                return Err(error(line, OrderError::SecondView));
-            }
-            continue;
-        };
+    for (position, &(line, statement)) in statements.iter().enumerate() {
         // In `Head`, any earlier line can only have been the title.
         part = next(part, position > 0, line, statement).map_err(|why| error(line, why))?;
         match statement {
             Statement::Step(_) => has_view = false,
+            Statement::Show(_) if has_view => return Err(error(line, OrderError::SecondView)),
+            Statement::Show(_) => has_view = true,
             Statement::Cluster(_) if clusters.len() == MAX_RUNS => {
                 return Err(error(line, OrderError::TooManyRuns));
             }
@@ -157,6 +140,11 @@ fn next(
 ) -> Result<Part, OrderError> {
     use OrderError::*;
     use Statement::*;
+    if matches!(statement, Show(_)) {
+        let is_in_place = part == Part::StepHeader;
+        return is_in_place.then_some(part).ok_or(NotDirectlyAfter("show", "step"));
+    }
+
     // A question goes on with answers and their reasons. Any other statement ends it.
     if let Part::Question(asked) = part {
         match statement {

@@ -6,10 +6,10 @@
 //! attack. The conditions of such a step are about that side, so *committed* stands for confirmed.
 //! A condition that needs Raft, such as `S1 leads`, is an error there.
 
+use super::condition::ServerBalance;
 use super::condition::{Condition, Fate, ServerState};
 use super::error::PlayError;
-use super::shape::{ServerBalance, Shape};
-use super::view::{Show, View};
+use super::view::View;
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
 use raftbank_nakamoto::{Attack, BlockNumber, Comparison, Power, Record, Settings, Status};
@@ -30,12 +30,12 @@ pub(super) enum OtherSide {
 impl OtherSide {
     /// Computes the side that a view shows, if any, and takes its cost from `steps_left`.
     pub(super) fn of(
-        show: Option<Show>,
+        view: Option<View>,
         run: &Simulation,
         steps_left: &mut u64,
     ) -> Result<Option<Self>, PlayError> {
-        let (side, cost) = match show {
-            Some(Show { view: View::Compare, .. }) => {
+        let (side, cost) = match view {
+            Some(View::Compare) => {
                 let mut comparison = Comparison::new(run, Settings::default());
                 let mut cost = 0;
                 let result = comparison.advance_while(run, |steps| {
@@ -45,7 +45,7 @@ impl OtherSide {
                 result.map_err(|error| PlayError::Refused(error.to_string()))?;
                 (Self::Compared(Box::new(comparison)), cost)
             }
-            Some(Show { race: Some(settings), .. }) => {
+            Some(View::Race(settings)) => {
                 let mut attack = Attack::new(settings, run.world().seed());
                 attack.run_until(Time::ZERO + ATTACK_SPAN_MAX);
                 let cost = attack.record().blocks(attack.now()).len() as u64 * STEPS_PER_BLOCK;
@@ -73,25 +73,25 @@ impl OtherSide {
             conditions.iter().try_fold(0, |count, part| Ok(count + usize::from(self.holds(part)?)))
         };
         let only_raft = || PlayError::OnlyRaft(condition.clone());
-        Ok(match condition.shape() {
-            Shape::Compare(comparison) => comparison.accepts(match comparison.subject.shape() {
-                Shape::ServerBalance(balance) => self.balance_on_server(balance),
-                _ => Some(self.measure(comparison.subject).ok_or_else(only_raft)?),
+        Ok(match *condition {
+            Condition::Compare(ref comparison) => comparison.accepts(match *comparison.subject {
+                Condition::ServerBalance(balance) => self.balance_on_server(balance),
+                _ => Some(self.measure(&comparison.subject).ok_or_else(only_raft)?),
             }),
-            Shape::ServerBalance(balance) => {
+            Condition::ServerBalance(balance) => {
                 self.balance_on_server(balance) == Some(balance.amount)
             }
-            Shape::Not(condition) => !self.holds(condition)?,
-            Shape::All(conditions) => count_true(conditions)? == conditions.len(),
-            Shape::Any(conditions) => count_true(conditions)? > 0,
-            Shape::AllAgree => {
+            Condition::Not(ref condition) => !self.holds(condition)?,
+            Condition::All(ref conditions) => count_true(conditions)? == conditions.len(),
+            Condition::Any(ref conditions) => count_true(conditions)? > 0,
+            Condition::AllAgree => {
                 let mut running = record.servers(now).filter(|(_, state)| state.power == Power::Up);
                 running.all(|(_, state)| state.tip == record.best(now).tip)
             }
-            Shape::Balance(account, balance) => {
+            Condition::Balance(account, balance) => {
                 record.best(now).balances.get(&account) == Some(&balance)
             }
-            Shape::Request(id, fate) => {
+            Condition::Request(id, fate) => {
                 let status = record.request(id).map(|request| request.status(now));
                 match fate {
                     Fate::Committed => status.is_some_and(Status::is_confirmed),
@@ -103,7 +103,7 @@ impl OtherSide {
                     _ => return Err(only_raft()),
                 }
             }
-            Shape::Server(id, state) => self.server_holds(id, state).ok_or_else(only_raft)?,
+            Condition::Server(id, state) => self.server_holds(id, state).ok_or_else(only_raft)?,
             _ => return Err(only_raft()),
         })
     }

@@ -43,6 +43,11 @@ pub(super) struct FormerMeanings {
 }
 
 impl Past {
+    /// Gives a balance today's meaning on any revision. Only a lesson's marks depend on the old one.
+    pub(super) fn test_committed_balances(&mut self) {
+        self.former_meanings.balances_ignore_stopped = false;
+    }
+
     /// Creates the past for playing a text's own lines under these rules.
     pub(super) fn for_text(rules: Rules) -> Self {
         let former_meanings = FormerMeanings {

@@ -2,6 +2,7 @@
 //! it.
 
 use super::goal::Goal;
+use super::view::View;
 use super::{Past, Preparation, Scenario, ScenarioError};
 use raftbank_bank::base::{Endpoint, Time};
 use raftbank_sim::sim::{Run, Simulation};
@@ -38,6 +39,8 @@ pub struct Step {
     pub sentence: String,
     /// A short version of the sentence, for projector mode.
     pub caption: Option<String>,
+    /// The view that is open during the step.
+    pub view: Option<View>,
     /// The servers and clients to highlight.
     pub spotlight: Vec<Endpoint>,
     /// The question that the reader answers before the step is shown.

@@ -7,7 +7,6 @@
 //! Each `cluster` line begins a *run*, which a [`Player`] executes. Budgets and limits count
 //! simulation steps.
 
-use super::annotations::Annotations;
 use super::intention::Inquiry;
 use super::revisions::OlderPass;
 use super::runner::{Player, at};
@@ -29,7 +28,7 @@ pub struct Preparation {
     player: Option<Player>,
     /// The remaining statements, each with its line.
     remaining: VecDeque<(usize, Statement)>,
-    annotations: Annotations,
+    is_lesson: bool,
     /// The line of the statement being executed.
     line: usize,
     /// The step limit that has yet to be handed to the player.
@@ -91,7 +90,7 @@ impl Preparation {
             inquiry: None,
             may_inquire: true,
             remaining,
-            annotations: Annotations::of(&scenario),
+            is_lesson: scenario.is_lesson(),
             scenario,
         }
     }
@@ -220,7 +219,9 @@ impl Preparation {
                 self.limit = Some(player.steps_left);
                 self.finished.extend(self.player.take());
             }
-            self.annotations.hand_over(&mut self.player, line, &statement);
+            if let Some(player) = self.player.as_mut().filter(|_| !self.is_lesson) {
+                player.past.test_committed_balances();
+            }
             Player::begin_statement(&mut self.player, line, &statement)?;
             steps = steps.saturating_sub(1);
         }
@@ -245,7 +246,7 @@ impl Preparation {
     pub fn into_lesson(self) -> PreparedLesson {
         let players = self.finished.into_iter().chain(self.player);
         let runs = players.map(|player| player.into_playback(&self.scenario)).collect();
-        PreparedLesson::new(runs, self.scenario.views())
+        PreparedLesson::new(runs)
     }
 }
 

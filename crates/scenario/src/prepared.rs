@@ -2,17 +2,13 @@
 //! as the servers' logs) that each step opens.
 
 use super::lesson_builder::UNTITLED;
-use super::view::Show;
-use super::{Challenge, Playback, Preparation, Question, Scenario, ScenarioError, Step, View};
-use raftbank_nakamoto::RaceSettings;
+use super::{Challenge, Playback, Preparation, Question, Scenario, ScenarioError, Step};
 
 /// A lesson with all its runs. Its steps are numbered across them, from 0.
 #[derive(Clone, Debug)]
 pub struct PreparedLesson {
     /// Never empty.
     runs: Vec<Playback>,
-    /// The view that each step opens, if any.
-    views: Vec<Option<Show>>,
 }
 
 /// A step, with the run in which it happens.
@@ -23,10 +19,6 @@ pub struct LessonStep<'a> {
     pub playback: &'a Playback,
     /// The index of the step's run in [`PreparedLesson::runs`].
     pub run: usize,
-    /// The view that is open during the step.
-    pub view: Option<View>,
-    /// The settings of the double-spend attack, if the view is [`View::Race`].
-    pub race: Option<RaceSettings>,
 }
 
 /// Plays every run of a scenario for display.
@@ -37,9 +29,9 @@ pub fn prepare_lesson_exactly(scenario: &Scenario) -> Result<PreparedLesson, Sce
 }
 
 impl PreparedLesson {
-    pub(super) fn new(runs: Vec<Playback>, views: Vec<Option<Show>>) -> Self {
+    pub(super) fn new(runs: Vec<Playback>) -> Self {
         assert!(!runs.is_empty(), "a parsed scenario sets up a cluster");
-        Self { runs, views }
+        Self { runs }
     }
 
     /// Returns the runs in the order of their `cluster` lines.
@@ -55,13 +47,8 @@ impl PreparedLesson {
     /// Iterates over the steps of all runs.
     pub fn steps(&self) -> impl Iterator<Item = LessonStep<'_>> {
         let runs = self.runs.iter().enumerate();
-        let steps = runs.flat_map(|(run, playback)| {
-            playback.steps.iter().map(move |step| (run, playback, step))
-        });
-        steps.enumerate().map(|(index, (run, playback, step))| {
-            let show = self.views.get(index).copied().flatten();
-            let (view, race) = (show.map(|show| show.view), show.and_then(|show| show.race));
-            LessonStep { step, playback, run, view, race }
+        runs.flat_map(|(run, playback)| {
+            playback.steps.iter().map(move |step| LessonStep { step, playback, run })
         })
     }
 

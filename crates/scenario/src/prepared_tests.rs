@@ -1,7 +1,7 @@
 //! Tests for lessons that show a view or have several runs.
 
 use super::*;
-use crate::{Player, play_exactly, prepare_exactly, prepare_within};
+use crate::{Player, View, play_exactly, prepare_exactly, prepare_within};
 use raftbank_bank::base::Rule;
 
 const TWO_RUNS: &str = "\
@@ -35,7 +35,8 @@ fn parsed(lines: &str) -> Result<Scenario, ScenarioError> {
 fn steps_are_numbered_across_runs_and_evaluated_in_their_own_run() {
     let lesson = prepare_lesson_exactly(&parsed(TWO_RUNS).unwrap()).unwrap();
     let right = |shown: LessonStep<'_>| shown.step.question.as_ref().map(|question| question.right);
-    let steps: Vec<_> = lesson.steps().map(|shown| (shown.run, shown.view, right(shown))).collect();
+    let steps: Vec<_> =
+        lesson.steps().map(|shown| (shown.run, shown.step.view, right(shown))).collect();
     let expected =
         [(0, Some(View::Ledger), Some(0)), (1, None, Some(1)), (1, Some(View::Chain), None)];
     assert_eq!(steps, expected);
@@ -129,6 +130,8 @@ fn a_step_that_shows_compare_has_its_conditions_on_bitcoins_side() {
         prepare_exactly(&parsed(&text).unwrap()).map(|_| ()).map_err(|error| error.message)
     };
     assert_eq!(lesson("show compare", "Alice #1 committed and Bob 110"), Ok(()));
+    let above = lesson("expect no leader\nshow compare", "Bob 110");
+    assert!(above.unwrap_err().contains("has no meaning"));
     assert_eq!(lesson("show chain", "Alice #1 pending and Bob 100"), Ok(()));
     assert!(lesson("show compare", "Bob 100").unwrap_err().contains("under Bitcoin's rule"));
     assert!(lesson("show compare", "no leader").unwrap_err().contains("has no meaning"));

@@ -6,7 +6,6 @@
 //!
 //! A statement that takes simulated time leaves a [`PendingStep`], which can be executed in slices.
 
-use super::annotations::Annotations;
 use super::condition::Condition;
 use super::error::PlayError;
 use super::intention::Inquiry;
@@ -51,7 +50,7 @@ pub struct Player {
 pub fn play_exactly(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     let mut player: Option<Player> = None;
     let mut outputs = Vec::new();
-    let mut notes = Annotations::of(scenario);
+    let is_lesson = scenario.is_lesson();
     for block in &scenario.blocks {
         let mut output = Vec::new();
         for (line, statement) in &block.statements {
@@ -59,7 +58,9 @@ pub fn play_exactly(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation
             if let (Some(earlier), Statement::Cluster(_)) = (&mut player, statement) {
                 output.extend(earlier.take_output());
             }
-            notes.hand_over(&mut player, *line, statement);
+            if let Some(player) = player.as_mut().filter(|_| !is_lesson) {
+                player.past.test_committed_balances();
+            }
             let result = Player::play_statement(&mut player, *line, statement);
             let result = result.map_err(|error| with_cause(error, scenario, player.as_ref()));
             result.map_err(|error| with_transcript(error, player.as_mut()))?;
@@ -161,9 +162,6 @@ impl Player {
     /// Starts one statement, and leaves pending whatever takes time.
     fn start(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
         assert!(self.pending.is_none(), "the previous statement has finished");
-        if let Some(action) = LeaderLine::decode(statement) {
-            return self.act_on_leader(line, action).map_err(at(line));
-        }
         let now = self.simulation.world().now();
 
         // The lesson hears of waits and actions first, because they decide where its step ends.
@@ -181,6 +179,7 @@ impl Player {
         let result = match statement {
             Statement::Cluster(_) => Err(PlayError::SecondCluster),
             Statement::Act(action) => self.act(action.clone()),
+            Statement::ActOnLeader(action) => self.act_on_leader(line, action),
             Statement::Change { server, key, from, into } => self.change(*server, key, from, into),
             Statement::Run(span) => {
                 self.pending = Some(PendingStep::Run { limit: now + *span, until: None });
@@ -240,10 +239,14 @@ impl Player {
                 }
                 self.lesson.spotlight(endpoints);
             }
+            Statement::Show(view) => self.lesson.show(*view),
             Statement::Caption(caption) => self.lesson.caption(caption),
             Statement::Predict(question) => self.lesson.ask(line, question),
-            Statement::Answer { text, condition } => {
+            Statement::Answer { text, condition, is_intended } => {
                 self.check_names(condition).map_err(at(line))?;
+                if *is_intended {
+                    self.lesson.intend_next_answer(line);
+                }
                 self.lesson.answer(text, condition);
             }
             Statement::Because(reason) => self.lesson.because(reason),
@@ -319,7 +322,7 @@ impl Player {
     }
 
     /// Executes a line that names `leader`. The leader is looked up once, before its first action.
-    fn act_on_leader(&mut self, line: usize, action: LeaderLine) -> Result<(), PlayError> {
+    fn act_on_leader(&mut self, line: usize, action: &LeaderLine) -> Result<(), PlayError> {
         let world = self.simulation.world();
         if action.needs_stopped_server() {
             let down = world.nodes().find(|(_, node)| node.server().is_none());
@@ -352,7 +355,7 @@ impl Player {
             return Err(PlayError::MissingPart { server, part, value: value.to_string() });
         }
         let value = Some(value.replacen(from, into, 1));
-        self.act(Action::edit(server, key, value))
+        self.act(Action::Edit { server, key: key.to_owned(), value })
     }
 
     pub(super) fn set_clock(&mut self, time: Time) {

@@ -19,8 +19,7 @@
 //! transcript.
 
 use super::opening::Opening;
-use super::statement::{PATIENCE, Statement, patience_for, statements, statements_with};
-use super::view::{Show, show};
+use super::statement::{PATIENCE, Statement, patience_for, statements_with};
 use super::{ScenarioError, comment, order};
 use raftbank_input::{self as input, InputError};
 use std::fmt::Write;
@@ -67,16 +66,30 @@ impl Scenario {
         let claim = first.strip_prefix('#').unwrap_or_default().trim();
 
         // Parse each line on its own, and then check that the statements are in a valid order.
-        let (blocks, shows) = blocks(text)?;
-        let scenario = Self { claim: claim.to_owned(), blocks };
+        let mut scenario = Self { claim: claim.to_owned(), blocks: blocks(text)? };
         let statements: Vec<_> = scenario.statements().collect();
         if statements.is_empty() {
             let message = "there is no statement, such as 'cluster servers=3'".to_owned();
             return Err(error(text.lines().count().max(1), message));
         }
-        order::check(&statements, &shows)?;
+        order::check(&statements)?;
         scenario.check_marks()?;
+        scenario.open_views_first();
         Ok(scenario)
+    }
+
+    /// Moves each `show` up to its `step`, because the view counts for an `expect` above it too.
+    fn open_views_first(&mut self) {
+        let statements = self.blocks.iter_mut().flat_map(|block| &mut block.statements);
+        let mut below: Option<&mut (usize, Statement)> = None;
+        for above in statements.rev() {
+            if let Some(show @ (_, Statement::Show(_))) = below
+                && !matches!(above.1, Statement::Step(_))
+            {
+                std::mem::swap(show, above);
+            }
+            below = Some(above);
+        }
     }
 
     /// Iterates over the statements, each with its line number.
@@ -85,26 +98,10 @@ impl Scenario {
         statements.map(|(line, statement)| (*line, statement))
     }
 
-    /// Iterates over the statements and `show` lines as they were written, without comments.
+    /// Iterates over the statements as they were written, without comments.
     pub(super) fn written_lines(&self) -> impl Iterator<Item = &str> {
         let source = self.blocks.iter().flat_map(|block| &block.source);
         source.map(|line| comment::strip(line)).filter(|line| !line.is_empty())
-    }
-
-    /// Returns the view that each `step` opens, in order.
-    pub(super) fn views(&self) -> Vec<Option<Show>> {
-        let mut views = Vec::new();
-        // A `show` line names the view of its step. It is no statement, so the source is parsed
-        // again to find it. The line number, 0, would only appear in errors, which are ignored
-        // here.
-        for line in self.written_lines() {
-            if let (Ok(Some(view)), Some(last)) = (show(0, line), views.last_mut()) {
-                *last = Some(view);
-            } else if matches!(statements(0, line).as_deref(), Ok([Statement::Step(_)])) {
-                views.push(None);
-            }
-        }
-        views
     }
 
     /// Returns the settings of the first cluster.
@@ -148,9 +145,8 @@ impl Scenario {
     }
 }
 
-/// Parses the blocks, and collects the numbers of the `show` lines.
-fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
-    let (mut blocks, mut shows) = (Vec::new(), Vec::new());
+fn blocks(text: &str) -> Result<Vec<Block>, ScenarioError> {
+    let mut blocks = Vec::new();
     let mut patience = PATIENCE;
     let mut lines = text.lines().enumerate().map(|(position, line)| (position + 1, line));
     loop {
@@ -169,16 +165,11 @@ fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
             block.source.push(line.to_owned());
             let line = comment::strip(line);
             if !line.is_empty() {
-                match show(number, line)? {
-                    Some(_) => shows.push(number),
-                    None => {
-                        for statement in statements_with(patience, number, line)? {
-                            if let Statement::Cluster(opening) = &statement {
-                                patience = patience_for(&opening.config);
-                            }
-                            block.statements.push((number, statement));
-                        }
+                for statement in statements_with(patience, number, line)? {
+                    if let Statement::Cluster(opening) = &statement {
+                        patience = patience_for(&opening.config);
                     }
+                    block.statements.push((number, statement));
                 }
             }
         }
@@ -198,7 +189,7 @@ fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
             blocks.push(block);
         }
         if !divided {
-            return Ok((blocks, shows));
+            return Ok(blocks);
         }
     }
 }

@@ -13,6 +13,7 @@ use super::leader_line::LeaderLine;
 use super::lesson_statement::lesson_statement;
 use super::opening::{Opening, opening};
 use super::seek::Seek;
+use super::view::{View, show};
 use raftbank_bank::base::{Endpoint, ServerId, Span};
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::values::{A_SPAN, span};
@@ -42,13 +43,19 @@ pub enum Statement {
     Step(String),
     /// `spotlight S2 Alice`: the servers and clients to highlight in this step.
     Spotlight(Vec<Endpoint>),
+    /// `show ledger`: the view that is open during this step.
+    Show(View),
     /// `caption "…"`: a short version of the step's sentence, for projector mode.
     Caption(String),
     /// `predict "…"`: asks the reader what will be true at the end of the step.
     Predict(String),
-    /// `answer "…" if …`: an answer, which is right if the condition holds then. The word
-    /// `intended` after it is not stored here: the [`Scenario`](super::Scenario) keeps it.
-    Answer { text: String, condition: Condition },
+    /// `answer "…" if …`: an answer, which is right if the condition holds then.
+    Answer {
+        text: String,
+        condition: Condition,
+        /// Whether `intended` follows, which fails the lesson unless this answer is the right one.
+        is_intended: bool,
+    },
     /// `because "…"`: why the answer above it is right or wrong.
     Because(String),
     /// `later`: ends the step. The following statements only prepare the next one, and are skipped
@@ -68,11 +75,10 @@ pub enum Statement {
     Solution,
     /// Applies an action to the world.
     Act(Action),
+    /// `crash leader`: an action on the server that leads when the line runs.
+    ActOnLeader(LeaderLine),
     /// `change S1 block/2 'from' to 'into'`: replaces a part of a value on the disk of a server
     /// that is down.
-    ///
-    /// An action that names `leader` is stored here too, with a server that no bank has. Only a
-    /// [`Player`](super::Player) can execute it.
     Change {
         /// The server whose disk is edited.
         server: ServerId,
@@ -111,6 +117,9 @@ pub(super) fn statements_with(
     line: usize,
     text: &str,
 ) -> Result<Vec<Statement>, ScenarioError> {
+    if let Some(view) = show(line, text)? {
+        return Ok(vec![Statement::Show(view)]);
+    }
     take_line(patience, line, text).map_err(|error| advise(text, error))
 }
 
@@ -130,7 +139,7 @@ fn take_line(patience: Span, line: usize, text: &str) -> Result<Vec<Statement>, 
         why(cursor)?
     } else {
         return actions(line, text)
-            .or_else(|error| Ok(vec![LeaderLine::parse(text, error)?.encode()]));
+            .or_else(|error| Ok(vec![Statement::ActOnLeader(LeaderLine::parse(text, error)?)]));
     };
     cursor.end()?;
     Ok(vec![statement])

@@ -111,7 +111,7 @@ impl Transcript {
                 self.add(format!("a block is tampered with in flight from {from} to {to}"));
             }
             EventKind::Acted(action) => {
-                let text = fault_text::describe(action.kind(), world, self.is_partitioned);
+                let text = fault_text::describe(action, world, self.is_partitioned);
                 self.lines.extend(text.map(Line::Text));
                 self.is_partitioned = world.channel().groups().is_some();
             }

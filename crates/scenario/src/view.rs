@@ -1,8 +1,5 @@
 //! The `show` lines, which open one of the page's views during a lesson step: `show ledger`, or
 //! `show race 30% 3`.
-//!
-//! Such a line does not affect the run and is not a [`Statement`](super::Statement). It stays in
-//! its block's source, where `Scenario::views` finds it.
 
 use super::ScenarioError;
 use raftbank_nakamoto::RaceSettings;
@@ -16,7 +13,6 @@ const CONFIRMATIONS: RangeInclusive<u32> = 1..=10;
 
 /// A view that a step can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum View {
     /// Every server's log, side by side.
     Ledger,
@@ -25,25 +21,15 @@ pub enum View {
     /// The run under Raft and under Bitcoin's rule.
     Compare,
     /// One double-spend attack, from the run's seed, and the chance of success.
-    Race,
-}
-
-/// The content of a `show` line.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Show {
-    pub view: View,
-    /// The settings of [`View::Race`]. They are not in the variant, because adding fields to it
-    /// would break the users of earlier releases.
-    pub race: Option<RaceSettings>,
+    Race(RaceSettings),
 }
 
 /// Parses a `show` line; `None` if the line is something else.
-pub(super) fn show(line: usize, text: &str) -> Result<Option<Show>, ScenarioError> {
+pub(super) fn show(line: usize, text: &str) -> Result<Option<View>, ScenarioError> {
     let mut cursor = Cursor::new(line, text);
     if !cursor.take("show") {
         return Ok(None);
     }
-    let mut race = None;
     let view = if cursor.take("ledger") {
         View::Ledger
     } else if cursor.take("chain") {
@@ -54,13 +40,12 @@ pub(super) fn show(line: usize, text: &str) -> Result<Option<Show>, ScenarioErro
         let percent = number(&mut cursor, "the attacker's share", PERCENTS, "%")?;
         let confirmations = number(&mut cursor, "the confirmations", CONFIRMATIONS, "")?;
         let settings = RaceSettings::new(f64::from(percent) / 100.0, confirmations);
-        race = Some(settings.expect("a lesson's ranges lie within the race's"));
-        View::Race
+        View::Race(settings.expect("a lesson's ranges lie within the race's"))
     } else {
         return Err(cursor.unexpected("'ledger', 'chain', 'compare' or 'race'"));
     };
     cursor.end()?;
-    Ok(Some(Show { view, race }))
+    Ok(Some(view))
 }
 
 fn number(

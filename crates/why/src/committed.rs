@@ -13,7 +13,7 @@ use raftbank_bank::base::{Hash, Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Message, Role};
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use raftbank_sim::sim::view::is_superseded;
 use raftbank_sim::trace::{DiskRecord, Event, EventId, EventKind};
 
@@ -202,9 +202,9 @@ fn saved_by<'a>(
     for event in context.trace.iter().take_while(|event| event.id < at) {
         // An edit or an erasure may have destroyed the copy, so it stops counting.
         let edited = match &event.what {
-            EventKind::Acted(action) => match action.kind() {
-                ActionKind::Edit { server, .. } => Some((server, false)),
-                ActionKind::RepairStep { server, order: Some(order) } if order.step.erases() => {
+            EventKind::Acted(action) => match **action {
+                Action::Edit { server, .. } => Some((server, false)),
+                Action::RepairStep { server, order: Some(order) } if order.step.erases() => {
                     Some((server, false))
                 }
                 _ => None,

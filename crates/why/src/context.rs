@@ -9,7 +9,7 @@ use raftbank_bank::base::{Membership, Rule, ServerId, Set, Span, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Role, Timer};
-use raftbank_sim::sim::{Action, ActionKind, Chaos, Stamped, World};
+use raftbank_sim::sim::{Action, Chaos, Stamped, World};
 use raftbank_sim::trace::{Event, EventId, EventKind, Trace};
 use raftbank_view::{ClusterView, Tally};
 
@@ -48,8 +48,7 @@ impl<'a> ExplainContext<'a> {
     pub(crate) fn first_reliable_action(&self) -> usize {
         let actions = self.world.actions();
         let forgotten = |stamped: &Stamped| {
-            matches!(stamped.action.kind(), ActionKind::Chaos { .. })
-                && self.acted(stamped).is_none()
+            matches!(stamped.action, Action::Chaos { .. }) && self.acted(stamped).is_none()
         };
 
         // The last forgotten switch of chaos mode decides. If it left chaos on, nothing is
@@ -66,7 +65,7 @@ impl<'a> ExplainContext<'a> {
     /// Whether a server was ever Byzantine, in which case its messages are no evidence of its
     /// state.
     pub(crate) fn has_lied(&self, id: ServerId) -> bool {
-        let lies = |stamped: &Stamped| matches!(stamped.action.kind(), ActionKind::Lie { server, trick: Some(_) } if server == id);
+        let lies = |stamped: &Stamped| matches!(stamped.action, Action::Lie { server, trick: Some(_) } if server == id);
         self.world.actions().iter().any(lies)
     }
 

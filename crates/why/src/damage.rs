@@ -127,7 +127,8 @@ pub(crate) fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Op
 /// Suggests a repair, unless one is already requested or the run was recorded by an engine version
 /// that had no repairs.
 pub(crate) fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
-    let remedy = || Remedy::new(format!("Repair {id} from the others."), Action::repair(id));
+    let remedy =
+        || Remedy::new(format!("Repair {id} from the others."), Action::Repair { server: id });
     context.world.can_repair(id).then(remedy)
 }
 

@@ -14,7 +14,7 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::server::Fact;
 use raftbank_raft::{AppendOutcome, Message, Position, RequestVote, Role};
-use raftbank_sim::sim::{ActionKind, Stamped, World};
+use raftbank_sim::sim::{Action, Stamped, World};
 use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, MessageId, Trace};
 use std::cmp::Ordering;
 
@@ -252,13 +252,9 @@ struct Receiver<'a> {
 impl Receiver<'_> {
     /// Returns the actions that made the server start (`true`) or stop lying, newest first.
     fn lie_actions(&self) -> impl Iterator<Item = (&Stamped, bool)> {
-        self.context.world.actions().iter().rev().filter_map(|stamped| {
-            match stamped.action.kind() {
-                ActionKind::Lie { server, trick } if server == self.id => {
-                    Some((stamped, trick.is_some()))
-                }
-                _ => None,
-            }
+        self.context.world.actions().iter().rev().filter_map(|stamped| match stamped.action {
+            Action::Lie { server, trick } if server == self.id => Some((stamped, trick.is_some())),
+            _ => None,
         })
     }
 

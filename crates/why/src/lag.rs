@@ -12,7 +12,7 @@ use raftbank_bank::base::{Change, Endpoint, Index, ServerId};
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Flow, MAX_RETAINED_ENTRIES};
-use raftbank_sim::sim::{Action, ActionKind};
+use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventKind};
 
 /// The reason why a follower stays behind.
@@ -129,7 +129,7 @@ pub(crate) fn fork(
     );
     let edits = [follower, id].into_iter().filter_map(|whose| {
         let is_edit = |action: &Action| {
-            matches!(action.kind(), ActionKind::Edit { server, value: Some(_), .. } if server == whose)
+            matches!(*action, Action::Edit { server, value: Some(_), .. } if server == whose)
         };
         let edit = context.world.actions().iter().rev().find(|stamped| is_edit(&stamped.action))?;
         let event = context.acted(edit).map(|event| event.id);

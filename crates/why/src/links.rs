@@ -13,7 +13,7 @@ use super::words::timestamp;
 use raftbank_bank::base::random::Ppm;
 use raftbank_bank::base::{Endpoint, ServerId, Set, Time};
 use raftbank_bank::channel::DropReason;
-use raftbank_sim::action::{Action, ActionKind};
+use raftbank_sim::action::Action;
 use raftbank_sim::sim::Stamped;
 use raftbank_sim::trace::{Event, EventId, EventKind};
 use std::fmt;
@@ -61,7 +61,7 @@ impl<'a> ExplainContext<'a> {
         }
 
         // An action of chaos mode has a cause in the trace, and a user's has none.
-        if actions.iter().any(|stamped| matches!(stamped.action.kind(), ActionKind::Chaos { .. })) {
+        if actions.iter().any(|stamped| matches!(stamped.action, Action::Chaos { .. })) {
             changes.extend(self.trace.iter().filter_map(|event| match &event.what {
                 EventKind::Acted(action) if event.cause.is_some() && changes_network(action) => {
                     Some(LinkChange {
@@ -173,9 +173,9 @@ impl<'a> LinkHistory<'a> {
 
     /// Whether no action after `at` set the link's loss rate.
     pub(crate) fn keeps_loss_since(&self, link: Link, at: &Event) -> bool {
-        self.split(Some(at)).1.iter().all(|change| match change.action.kind() {
-            ActionKind::Network { .. } | ActionKind::Heal => false,
-            ActionKind::Link { from, to, .. } => (from, to) != link,
+        self.split(Some(at)).1.iter().all(|change| match *change.action {
+            Action::Network { .. } | Action::Heal => false,
+            Action::Link { from, to, .. } => (from, to) != link,
             _ => true,
         })
     }
@@ -192,12 +192,12 @@ impl<'a> LinkHistory<'a> {
         let mut common = initial;
         let mut own = None;
         let mut rate_after = |change: &LinkChange<'_>| {
-            match change.action.kind() {
-                ActionKind::Network { settings } => common = settings.loss,
-                ActionKind::Link { from, to, settings } if (from, to) == link => {
+            match *change.action {
+                Action::Network { settings } => common = settings.loss,
+                Action::Link { from, to, settings } if (from, to) == link => {
                     own = settings.map(|settings| settings.loss);
                 }
-                ActionKind::Heal => own = None,
+                Action::Heal => own = None,
                 _ => {}
             }
             own.unwrap_or(common)
@@ -233,15 +233,15 @@ impl fmt::Display for LinkChange<'_> {
 
 fn changes_network(action: &Action) -> bool {
     matches!(
-        action.kind(),
-        ActionKind::Heal
-            | ActionKind::Partition { .. }
-            | ActionKind::Unite
-            | ActionKind::Cut { .. }
-            | ActionKind::Mend { .. }
-            | ActionKind::Isolate { .. }
-            | ActionKind::Network { .. }
-            | ActionKind::Link { .. }
+        *action,
+        Action::Heal
+            | Action::Partition { .. }
+            | Action::Unite
+            | Action::Cut { .. }
+            | Action::Mend { .. }
+            | Action::Isolate { .. }
+            | Action::Network { .. }
+            | Action::Link { .. }
     )
 }
 
@@ -250,13 +250,13 @@ fn changes_network(action: &Action) -> bool {
 fn severs(action: &Action, (from, to): Link, reason: DropReason) -> Option<bool> {
     let is_partition = reason == DropReason::Partition;
     let is_match = |sender: Endpoint, receiver: Endpoint| (sender, receiver) == (from, to);
-    match action.kind() {
-        ActionKind::Heal => Some(false),
-        ActionKind::Partition { groups } => is_partition.then(|| !groups.connect(from, to)),
-        ActionKind::Unite => is_partition.then_some(false),
-        ActionKind::Cut { from, to } => (!is_partition && is_match(from, to)).then_some(true),
-        ActionKind::Mend { from, to } => (!is_partition && is_match(from, to)).then_some(false),
-        ActionKind::Isolate { server } => {
+    match *action {
+        Action::Heal => Some(false),
+        Action::Partition { ref groups } => is_partition.then(|| !groups.connect(from, to)),
+        Action::Unite => is_partition.then_some(false),
+        Action::Cut { from, to } => (!is_partition && is_match(from, to)).then_some(true),
+        Action::Mend { from, to } => (!is_partition && is_match(from, to)).then_some(false),
+        Action::Isolate { server } => {
             let between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
             let concerns = [from, to].contains(&Endpoint::Server(server));
             (!is_partition && between_servers && concerns).then_some(true)

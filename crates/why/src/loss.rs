@@ -14,7 +14,7 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::disk::layout::ServerKey;
 use raftbank_bank::server::Fact;
 use raftbank_raft::{AppendOutcome, Message};
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{DiskRecord, Event, EventId, EventKind};
 
 /// The history of a server's newest copy of a block.
@@ -124,12 +124,12 @@ fn after_edit<'a>(
 ) -> BlockLoss<'a> {
     let EventKind::Acted(action) = &event.what else { return before };
     let key = ServerKey::Block(block.height());
-    match action.kind() {
-        ActionKind::Edit { server, key: edited, value }
-            if server == id && edited == key.to_string() =>
+    match **action {
+        Action::Edit { server, key: ref edited, ref value }
+            if server == id && *edited == key.to_string() =>
         {
             // The edit removed the key, wrote the same block back, or wrote something else.
-            match value.map(|text| DiskRecord::read(key, text)) {
+            match value.as_deref().map(|text| DiskRecord::read(key, text)) {
                 None => BlockLoss::Removed(event),
                 Some(Some(DiskRecord::Block { hash, .. })) if hash == block.hash() => {
                     BlockLoss::Unknown
@@ -138,7 +138,7 @@ fn after_edit<'a>(
             }
         }
         // A repair step that erases the disk takes effect immediately.
-        ActionKind::RepairStep { server, order: Some(order) }
+        Action::RepairStep { server, order: Some(order) }
             if server == id && order.step.erases() =>
         {
             match before {

@@ -5,7 +5,7 @@ use raftbank_bank::base::{Index, Membership, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Position, Raft, Role};
-use raftbank_sim::sim::{ActionKind, Clock};
+use raftbank_sim::sim::{Action, Clock};
 use raftbank_sim::trace::{Event, EventId};
 
 /// A server's state just before an event. A field is `None` where the trace does not show it.
@@ -166,7 +166,7 @@ pub(crate) fn clock(
     let mut clock = Clock::default();
     let mut periods = vec![(Time::ZERO, clock)];
     for stamped in context.world.actions() {
-        if let ActionKind::Clock { server: whose, rate } = stamped.action.kind()
+        if let Action::Clock { server: whose, rate } = stamped.action
             && whose == server
         {
             clock.set_rate(rate, stamped.at);
@@ -191,7 +191,7 @@ pub(crate) fn abstained(
     }
     let mut earlier = context.world.actions().iter().take_while(|stamped| stamped.at <= at.at);
     let was_edited =
-        earlier.any(|stamped| matches!(stamped.action.kind(), ActionKind::Edit { server, .. } | ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } if server == id));
+        earlier.any(|stamped| matches!(stamped.action, Action::Edit { server, .. } | Action::Repair { server } | Action::RepairStep { server, .. } if server == id));
     (!was_edited).then_some(false)
 }
 

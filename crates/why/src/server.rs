@@ -27,7 +27,7 @@ use raftbank_bank::base::{Endpoint, Rule, ServerId, Set, Term};
 use raftbank_bank::disk::order::Seat;
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::Role;
-use raftbank_sim::sim::{ActionKind, Down, Node};
+use raftbank_sim::sim::{Action, Down, Node};
 use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 use status::{Activity, Impairment, ServerStatus};
 
@@ -109,17 +109,17 @@ fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
     let Some(event @ Event { what: EventKind::Acted(action), .. }) = context.cause(ended) else {
         return CrashCause::Unknown;
     };
-    if !matches!(action.kind(), ActionKind::Crash { .. }) {
+    if !matches!(**action, Action::Crash { .. }) {
         return CrashCause::Action(event, action);
     }
     // A user's crash has no cause. Any other is caused by the action that started a repair or chaos
     // mode (random faults).
     match context.cause(event).map(|origin| &origin.what) {
         None if event.cause.is_none() => CrashCause::User(event),
-        Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
+        Some(EventKind::Acted(origin)) if matches!(**origin, Action::Repair { .. }) => {
             CrashCause::Repair(event)
         }
-        Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Chaos { .. }) => {
+        Some(EventKind::Acted(origin)) if matches!(**origin, Action::Chaos { .. }) => {
             CrashCause::Chaos(event)
         }
         _ => CrashCause::Unknown,

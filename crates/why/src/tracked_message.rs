@@ -10,7 +10,7 @@ use raftbank_bank::base::{Endpoint, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::channel::DropReason;
 use raftbank_raft::Message;
-use raftbank_sim::sim::{Action, ActionKind, Stamped};
+use raftbank_sim::sim::{Action, Stamped};
 use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, MessageId};
 
 /// A sent message and its outcome. Duplicates count as the message itself.
@@ -99,7 +99,8 @@ impl<'a> ExplainContext<'a> {
 
     /// Returns the user's actions that delayed a message.
     pub(crate) fn delays(&self, of: MessageId) -> Vec<&'a Stamped> {
-        let holds = |action: &Action| matches!(action.kind(), ActionKind::Delay { message, .. } if message == of);
+        let holds =
+            |action: &Action| matches!(*action, Action::Delay { message, .. } if message == of);
         self.world.actions().iter().filter(|stamped| holds(&stamped.action)).collect()
     }
 

@@ -26,7 +26,7 @@ fn a_fork_is_undecided_when_the_question_is_which_side_stays() {
             return Ok(());
         }
         let lesson = prepared(scenario)?;
-        for shown in lesson.steps().filter(|shown| shown.view != Some(View::Compare)) {
+        for shown in lesson.steps().filter(|shown| shown.step.view != Some(View::Compare)) {
             let Some(question) = &shown.step.question else { continue };
             let [asked, answered] =
                 [shown.step.from, shown.step.stop].map(|moment| at(shown.playback, moment));
@@ -62,7 +62,7 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
             let Some(question) = &shown.step.question else { continue };
             let conditions: Vec<_> = conditions.by_ref().take(question.answers.len()).collect();
             // These conditions are not about Raft's run.
-            if matches!(shown.view, Some(View::Compare | View::Race)) {
+            if matches!(shown.step.view, Some(View::Compare | View::Race(_))) {
                 continue;
             }
             let asked = at(shown.playback, shown.step.from);

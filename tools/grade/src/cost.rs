@@ -6,7 +6,7 @@
 
 use raftbank_bank::base::Time;
 use raftbank_bank::server::{Fact, Server};
-use raftbank_sim::sim::{ActionKind, Simulation};
+use raftbank_sim::sim::{Action, Simulation};
 use raftbank_sim::trace::{EventId, EventKind};
 
 /// The most that playing one lesson, or replaying one solution, may cost: a few seconds. Doing
@@ -92,7 +92,7 @@ impl Meter {
                     signature
                 }
                 EventKind::Acted(action) => {
-                    self.has_liar |= matches!(action.kind(), ActionKind::Lie { .. });
+                    self.has_liar |= matches!(**action, Action::Lie { .. });
                     4
                 }
                 EventKind::Server(_, Fact::Appended(block)) => {

@@ -14,7 +14,7 @@ use raftbank_bank::base::random::CERTAIN;
 use raftbank_bank::base::{AccountId, ClientId, Endpoint, Hash, ServerId, Span, Time};
 use raftbank_bank::chain::{DEFAULT_DIFFICULTY, Header};
 use raftbank_bank::channel::{self, DELAY_SHORTEST};
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 
 /// Alice, the attacker, owns this much, and pays it twice.
 const AMOUNT: u64 = 100;
@@ -97,7 +97,7 @@ impl Attack {
         // The attacker still hears the public chain, but nobody hears of its payment to Carol.
         let attacker = server(honest + 1);
         for peer in ServerId::first(honest).map(Endpoint::Server) {
-            network.act(ActionKind::Cut { from: Endpoint::Server(attacker), to: peer });
+            network.act(&Action::Cut { from: Endpoint::Server(attacker), to: peer });
         }
         let mut attack = Self { network, attacker, stage: AttackStage::Preparing };
         attack.pay(TO_CAROL, attacker);
@@ -158,7 +158,7 @@ impl Attack {
         match self.stage {
             AttackStage::Preparing if has_paid_carol => {
                 // Isolation keeps the attacker's node from adopting the chain that pays Bob.
-                self.network.act(ActionKind::Isolate { server: self.attacker });
+                self.network.act(&Action::Isolate { server: self.attacker });
                 self.pay(TO_BOB, server(1));
                 AttackStage::Racing
             }
@@ -170,7 +170,7 @@ impl Attack {
                     && self.payment().is_some_and(|payment| payment.confirmed(now).is_some()) =>
             {
                 // Bob believes that he is paid, and the longer secret chain will replace his block.
-                self.network.act(ActionKind::Heal);
+                self.network.act(&Action::Heal);
                 self.network.announce(self.attacker);
                 AttackStage::Published
             }

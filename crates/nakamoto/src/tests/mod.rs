@@ -13,7 +13,7 @@ use crate::settings::NodeConfig;
 use raftbank_bank::bank::{Ledger, RequestId};
 use raftbank_bank::base::{AccountId, ClientId, Span};
 use raftbank_bank::channel;
-use raftbank_sim::action::{ActionKind, parse_action};
+use raftbank_sim::action::{Action, parse_action};
 
 /// The lowest difficulty of a comparison, which keeps the tests quick.
 const DIFFICULTY: u8 = 8;
@@ -43,12 +43,12 @@ fn miners(servers: u8, settings: Settings, seed: u64) -> Network {
 impl Network {
     /// Executes an action that is written as in a scenario. Requests are numbered across clients.
     fn command(&mut self, text: &str) {
-        match parse_action(text).unwrap().kind() {
-            ActionKind::Submit { client, operation, via } => {
+        match parse_action(text).unwrap() {
+            Action::Submit { client, operation, via } => {
                 let seq = self.record().requests(self.now()).len() as u64 + 1;
                 self.submit(RequestId { client, seq }, operation, via);
             }
-            fault => assert!(self.act(fault), "{text}"),
+            fault => assert!(self.act(&fault), "{text}"),
         }
     }
 

@@ -6,16 +6,12 @@
 //! form, which scenarios and run files use: `crash S1`, `Alice: transfer Bob 4 via S2`. `Display`
 //! writes it, and [`parse_action`] reads it back. Only the world knows whether an action is
 //! possible in its current state.
-//!
-//! The enum is part of the released API, so it cannot gain a variant. It is the stored form: build
-//! an `Action`, but match on its [`ActionKind`], which has a variant for the newer actions too.
 
 mod chaos;
 #[doc(hidden)]
 pub mod cursor;
 mod error;
 mod json;
-mod kind;
 mod load_rate;
 #[doc(hidden)]
 pub mod parse;
@@ -26,16 +22,15 @@ pub mod values;
 
 pub use chaos::Chaos;
 pub use error::TextError;
-pub use kind::ActionKind;
 pub use load_rate::LoadRate;
 pub use parse::parse_action;
-pub use raftbank_bank::disk::order::Order as RepairOrder;
 pub use trick::Trick;
 
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::Ppm;
 use raftbank_bank::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Span};
 use raftbank_bank::channel::{Groups, LinkSettings, Settings};
+use raftbank_bank::disk::order::Order;
 
 /// An outside input to the world. Users, scripts and the page have no other way to affect a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -98,8 +93,17 @@ pub enum Action {
     /// Fires a server's election timeout now. The election is an ordinary one.
     Nudge { server: ServerId },
     /// Sets a key on the disk of a server that is down, or removes the key if `value` is `None`.
-    /// Newer actions are stored in this form too, so build an edit with [`Action::edit`].
     Edit { server: ServerId, key: String, value: Option<String> },
+    /// Repairs a server's disk from the other servers. A server that is up crashes first.
+    Repair { server: ServerId },
+    /// Replaces or removes the order on the disk of a server that is being repaired. Only a repair
+    /// takes this step. From outside, it is an edit of that key.
+    RepairStep { server: ServerId, order: Option<Order> },
+    /// Cancels a server's repair. Its disk and the membership stay as they are, but a membership
+    /// change that the leader has begun still completes.
+    CancelRepair { server: ServerId },
+    /// Makes each sync of one server's disk take this long. It lasts through restarts.
+    DiskSync { server: ServerId, sync: Span },
     /// Sets the rate at which clients generate requests automatically, or switches that off.
     Load { rate: LoadRate },
     /// Sets the strength of random fault injection. Switching it off also ends the injected faults.
@@ -111,11 +115,17 @@ pub enum Action {
 }
 
 impl Action {
+    /// Returns the server whose repair this action requests, if any.
+    pub fn repaired(&self) -> Option<ServerId> {
+        let Self::Repair { server } = *self else { return None };
+        Some(server)
+    }
+
     /// Whether the action changes the network's connectivity, delays or loss.
     pub fn changes_network(&self) -> bool {
-        use ActionKind::{Chaos, Cut, Heal, Isolate, Link, Mend, Network, Partition, Unite};
+        use Action::{Chaos, Cut, Heal, Isolate, Link, Mend, Network, Partition, Unite};
         matches!(
-            self.kind(),
+            self,
             Isolate { .. }
                 | Partition { .. }
                 | Heal

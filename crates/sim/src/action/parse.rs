@@ -44,14 +44,14 @@ pub fn action(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     match cursor.word(AN_ACTION)?.text {
         "crash" => Ok(Action::Crash { server: cursor.server()? }),
         "restart" => Ok(Action::Restart { server: cursor.server()? }),
-        "repair" => cursor.server().map(Action::repair),
+        "repair" => cursor.server().map(|server| Action::Repair { server }),
         "cancel" => {
             cursor.require("repair")?;
-            cursor.server().map(Action::cancel_repair)
+            cursor.server().map(|server| Action::CancelRepair { server })
         }
         "disk" => {
             let server = cursor.server()?;
-            Ok(Action::disk_sync(server, duration(cursor)?))
+            Ok(Action::DiskSync { server, sync: duration(cursor)? })
         }
         "isolate" => Ok(Action::Isolate { server: cursor.server()? }),
         "partition" => partition(cursor),
@@ -290,7 +290,7 @@ fn edit(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let key = key(cursor)?;
     let expected = "a new value in quotes, or 'removed'";
     let value = if cursor.take("removed") { None } else { Some(cursor.quoted(expected)?) };
-    Ok(Action::edit(server, &key, value))
+    Ok(Action::Edit { server, key, value })
 }
 
 /// Parses a key on a server's disk, which is quoted unless it is one plain word.

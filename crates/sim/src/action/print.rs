@@ -3,7 +3,7 @@
 //! This is the text of scenarios and run files, so [`parse_action`](super::parse_action) must be
 //! able to read it back.
 
-use super::{Action, ActionKind};
+use super::Action;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::percent;
 use raftbank_bank::disk::order::ORDER_KEY;
@@ -11,11 +11,11 @@ use std::fmt;
 
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.kind() {
-            ActionKind::Crash { server } => write!(f, "crash {server}"),
-            ActionKind::Restart { server } => write!(f, "restart {server}"),
-            ActionKind::Isolate { server } => write!(f, "isolate {server}"),
-            ActionKind::Partition { groups } => {
+        match *self {
+            Action::Crash { server } => write!(f, "crash {server}"),
+            Action::Restart { server } => write!(f, "restart {server}"),
+            Action::Isolate { server } => write!(f, "isolate {server}"),
+            Action::Partition { ref groups } => {
                 f.write_str("partition ")?;
                 for (position, group) in groups.iter().enumerate() {
                     f.write_str(if position == 0 { "" } else { " | " })?;
@@ -25,11 +25,11 @@ impl fmt::Display for Action {
                 }
                 Ok(())
             }
-            ActionKind::Heal => f.write_str("heal"),
-            ActionKind::Unite => f.write_str("unite"),
-            ActionKind::Cut { from, to } => write!(f, "cut {from} -> {to}"),
-            ActionKind::Mend { from, to } => write!(f, "mend {from} -> {to}"),
-            ActionKind::Submit { client, operation, via } => {
+            Action::Heal => f.write_str("heal"),
+            Action::Unite => f.write_str("unite"),
+            Action::Cut { from, to } => write!(f, "cut {from} -> {to}"),
+            Action::Mend { from, to } => write!(f, "mend {from} -> {to}"),
+            Action::Submit { client, operation, via } => {
                 match operation {
                     Operation::Transfer { to, amount } => {
                         write!(f, "{client}: transfer {to} {amount}")?;
@@ -38,47 +38,47 @@ impl fmt::Display for Action {
                 }
                 via.map_or(Ok(()), |server| write!(f, " via {server}"))
             }
-            ActionKind::Network { settings } => write!(f, "network {settings}"),
-            ActionKind::Link { from, to, settings: Some(settings) } => {
+            Action::Network { settings } => write!(f, "network {settings}"),
+            Action::Link { from, to, settings: Some(settings) } => {
                 write!(f, "link {from} -> {to} {settings}")
             }
-            ActionKind::Link { from, to, settings: None } => {
+            Action::Link { from, to, settings: None } => {
                 write!(f, "link {from} -> {to} like the others")
             }
-            ActionKind::Tamper { from, to } => write!(f, "tamper {from} -> {to}"),
-            ActionKind::Pause { server } => write!(f, "pause {server}"),
-            ActionKind::Resume { server } => write!(f, "resume {server}"),
-            ActionKind::Clock { server, rate } => write!(f, "clock {server} {}", percent(rate)),
-            ActionKind::Members { membership } => write!(f, "members {membership}"),
-            ActionKind::TransferLeadership { to } => write!(f, "transfer leadership {to}"),
-            ActionKind::Stop { server } => write!(f, "stop {server}"),
-            ActionKind::Snapshot { server } => write!(f, "snapshot {server}"),
-            ActionKind::Drop { message } => write!(f, "drop m{}", message.0),
-            ActionKind::Delay { message, by } => write!(f, "delay m{} {by}", message.0),
-            ActionKind::Duplicate { message } => write!(f, "duplicate m{}", message.0),
-            ActionKind::Nudge { server } => write!(f, "nudge {server}"),
-            ActionKind::Repair { server } => write!(f, "repair {server}"),
-            ActionKind::CancelRepair { server } => write!(f, "cancel repair {server}"),
+            Action::Tamper { from, to } => write!(f, "tamper {from} -> {to}"),
+            Action::Pause { server } => write!(f, "pause {server}"),
+            Action::Resume { server } => write!(f, "resume {server}"),
+            Action::Clock { server, rate } => write!(f, "clock {server} {}", percent(rate)),
+            Action::Members { ref membership } => write!(f, "members {membership}"),
+            Action::TransferLeadership { to } => write!(f, "transfer leadership {to}"),
+            Action::Stop { server } => write!(f, "stop {server}"),
+            Action::Snapshot { server } => write!(f, "snapshot {server}"),
+            Action::Drop { message } => write!(f, "drop m{}", message.0),
+            Action::Delay { message, by } => write!(f, "delay m{} {by}", message.0),
+            Action::Duplicate { message } => write!(f, "duplicate m{}", message.0),
+            Action::Nudge { server } => write!(f, "nudge {server}"),
+            Action::Repair { server } => write!(f, "repair {server}"),
+            Action::CancelRepair { server } => write!(f, "cancel repair {server}"),
             // A step of a disk repair has no keyword. It is printed as an edit of the repair's
             // *order*, the record on the disk that holds the repair's state.
-            ActionKind::RepairStep { server, order: Some(order) } => {
+            Action::RepairStep { server, order: Some(order) } => {
                 write!(f, "edit {server} {ORDER_KEY} \"{order}\"")
             }
-            ActionKind::RepairStep { server, order: None } => {
+            Action::RepairStep { server, order: None } => {
                 write!(f, "edit {server} {ORDER_KEY} removed")
             }
-            ActionKind::DiskSync { server, sync } => write!(f, "disk {server} {sync}"),
-            ActionKind::Edit { server, key, value: Some(value) } => {
+            Action::DiskSync { server, sync } => write!(f, "disk {server} {sync}"),
+            Action::Edit { server, ref key, value: Some(ref value) } => {
                 write!(f, "edit {server} {} {value:?}", Key(key))
             }
-            ActionKind::Edit { server, key, value: None } => {
+            Action::Edit { server, ref key, value: None } => {
                 write!(f, "edit {server} {} removed", Key(key))
             }
-            ActionKind::Load { rate } => write!(f, "load {rate}"),
-            ActionKind::Chaos { strength } => write!(f, "chaos {}", strength.word()),
-            ActionKind::FillDisk { server } => write!(f, "fill disk {server}"),
-            ActionKind::Lie { server, trick: Some(trick) } => write!(f, "lie {server} {trick}"),
-            ActionKind::Lie { server, trick: None } => write!(f, "lie {server} off"),
+            Action::Load { rate } => write!(f, "load {rate}"),
+            Action::Chaos { strength } => write!(f, "chaos {}", strength.word()),
+            Action::FillDisk { server } => write!(f, "fill disk {server}"),
+            Action::Lie { server, trick: Some(trick) } => write!(f, "lie {server} {trick}"),
+            Action::Lie { server, trick: None } => write!(f, "lie {server} off"),
         }
     }
 }

@@ -22,7 +22,7 @@ use super::damage::Edits;
 use super::forks::{Evidence, Forks};
 use super::replica::Replica;
 use super::{BLOCKS_KEPT, certificates};
-use crate::action::ActionKind;
+use crate::action::Action;
 use crate::trace::{Event, EventId, EventKind};
 use raftbank_bank::audit::{Conviction, Lie, Pair, Statements};
 use raftbank_bank::base::{Endpoint, Hash, Index, Map, ServerId, Set};
@@ -109,9 +109,9 @@ impl Accountability {
         self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.what)));
         let violation = match &event.what {
             EventKind::Acted(action) => {
-                self.liars.extend(match action.kind() {
-                    ActionKind::Lie { server, .. } => Some(server),
-                    ActionKind::Edit { server, .. } | ActionKind::RepairStep { server, .. }
+                self.liars.extend(match **action {
+                    Action::Lie { server, .. } => Some(server),
+                    Action::Edit { server, .. } | Action::RepairStep { server, .. }
                         if self.edits.is_none() =>
                     {
                         Some(server)

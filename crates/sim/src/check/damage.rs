@@ -5,7 +5,7 @@
 
 use super::Checkers;
 use super::replica::Role;
-use crate::action::ActionKind;
+use crate::action::Action;
 use crate::trace::{DiskRecord, EventKind};
 use raftbank_bank::base::{ServerId, Set, Term};
 use raftbank_bank::chain::Block;
@@ -31,10 +31,11 @@ impl Checkers {
 
     /// Tells the other checks of a disk edit or a repair, so that they do not blame the server for
     /// it.
-    pub(super) fn observe_damage(&mut self, action: ActionKind<'_>) {
-        match action {
+    pub(super) fn observe_damage(&mut self, action: &Action) {
+        match *action {
             _ if !self.allows_damage => {}
-            ActionKind::Edit { server, key, value } => {
+            Action::Edit { server, ref key, ref value } => {
+                let value = value.as_deref();
                 self.erasures.edited(&self.disks, server, key, value);
                 self.disks.damaged(server);
                 // Whoever writes an order by hand asks for the seat that it names.
@@ -44,8 +45,8 @@ impl Checkers {
                     self.members.inherit_repair(server, order.rejoin);
                 }
             }
-            ActionKind::Repair { server } => self.members.repair_requested(server),
-            ActionKind::RepairStep { server, order } => {
+            Action::Repair { server } => self.members.repair_requested(server),
+            Action::RepairStep { server, order } => {
                 self.members.order_changed(server, order.is_some());
                 if let Some(order) = order
                     && self.replica(server).role == Role::Down
@@ -112,16 +113,13 @@ impl Edits {
                     writes.iter().any(|write| matches!(write, DiskRecord::State { .. }));
                 self.recording.extend(has_state.then_some(*server));
             }
-            EventKind::Acted(action) => match action.kind() {
-                ActionKind::Edit { server, key, .. }
+            EventKind::Acted(action) => match **action {
+                Action::Edit { server, ref key, .. }
                     if key.parse() == Ok(ServerKey::State) || !self.recording.contains(&server) =>
                 {
                     self.suspects.insert(server);
                 }
-                ActionKind::RepairStep {
-                    server,
-                    order: Some(Order { step: Step::Reset(..), .. }),
-                } => {
+                Action::RepairStep { server, order: Some(Order { step: Step::Reset(..), .. }) } => {
                     self.suspects.remove(&server);
                 }
                 _ => {}

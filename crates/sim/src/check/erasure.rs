@@ -2,9 +2,6 @@
 //!
 //! The other checkers treat an edited disk as unknown. This one tracks it key by key, because its
 //! intact blocks may be the only copies left. A disk that was never observed may contain anything.
-//!
-//! The check belongs to Durability because the list of invariants, `Property`, is part of the
-//! released API and cannot grow.
 
 use super::Property::Durability;
 use super::committed::Committed;

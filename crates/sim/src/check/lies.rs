@@ -6,7 +6,7 @@
 //! ([`Violations::excuse_from_now`](super::violations::Violations::excuse_from_now)).
 
 use super::{Checkers, Violation};
-use crate::action::{ActionKind, Trick};
+use crate::action::{Action, Trick};
 use crate::trace::{Event, EventKind};
 use raftbank_bank::base::{Endpoint, ServerId, Set};
 use raftbank_bank::server::Packet;
@@ -28,7 +28,7 @@ impl Checkers {
     pub(super) fn observe_lies(&mut self, event: &Event) {
         match &event.what {
             EventKind::Acted(action) => {
-                if let ActionKind::Lie { server, trick } = action.kind() {
+                if let Action::Lie { server, trick } = **action {
                     self.tricks.set(server, trick);
                 }
             }

@@ -6,8 +6,7 @@
 //! chose. A server under repair may also be demoted, and later restored.
 //!
 //! A block is compared with the justified requests when it is mined, but is a violation only once
-//! it is committed. The check belongs to Valid Chain because the list of invariants, `Property`, is
-//! part of the released API and cannot grow.
+//! it is committed.
 
 use super::Property::ValidChain;
 use super::committed::Committed;

@@ -94,7 +94,7 @@ pub use property::Property;
 pub use rule_effect::RuleEffect;
 pub use violations::{Ruling, Violation};
 
-use crate::action::ActionKind;
+use crate::action::Action;
 use crate::trace::{DiskRecord, Event, EventId, EventKind};
 use answers::{Answers, RecordedRequest};
 use commits::CommitReport;
@@ -251,11 +251,11 @@ impl Checkers {
                     self.elections.voted(voter, term, &self.replicas[&candidate]);
                 }
             }
-            EventKind::Acted(action) => match action.kind() {
-                ActionKind::Members { membership } => {
+            EventKind::Acted(action) => match **action {
+                Action::Members { ref membership } => {
                     self.members.requested(&self.committed, membership, event.cause.is_some());
                 }
-                other => self.observe_damage(other),
+                _ => self.observe_damage(action),
             },
             EventKind::Duplicated(_)
             | EventKind::Tampered(_)

@@ -1,7 +1,7 @@
 //! The list of invariants, with their names, descriptions and sources.
 //!
-//! [`Property`] is part of the released API and cannot gain a variant, so a newer check joins the
-//! closest invariant: the checks of disk repairs are parts of Durability and Valid Chain.
+//! Stored lessons name the invariant that they break, so a new check joins the closest one: the
+//! checks of disk repairs are parts of Durability and Valid Chain.
 
 use std::fmt;
 

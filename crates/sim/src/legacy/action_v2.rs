@@ -55,10 +55,7 @@ fn from_fields(name: &str, json: &str) -> Result<Action, String> {
         "duplicate" => read!(Duplicate: message = "message"),
         "load" => read!(Load: rate = "rate"),
         "chaos" => read!(Chaos: strength = "strength"),
-        "edit" => {
-            let (server, key) = (fields.take("server")?, fields.take::<String>("key")?);
-            Action::edit(server, &key, fields.or("value", None)?)
-        }
+        "edit" => read!(Edit: server = "server", key = "key"; value = "value"),
         _ => return Err(format!("unknown variant `{name}`")),
     };
     fields.end(action)

@@ -57,7 +57,8 @@ impl World {
         if members.contains(id) {
             let seat = members.is_voter(id).then_some(Seat::Voter).or(order.rejoin);
             let noted = Order { rejoin: seat.or(Some(Seat::Learner)), ..order };
-            let note = (noted != order).then(|| Action::set_order(id, Some(noted)));
+            let note =
+                (noted != order).then(|| Action::RepairStep { server: id, order: Some(noted) });
             return note.into_iter().chain(with_seat(members, id, Seat::Outsider)).collect();
         }
         let step = self.reset_step(id, leader);
@@ -98,7 +99,7 @@ impl World {
 }
 
 fn start(server: ServerId, order: Order) -> Vec<Action> {
-    vec![Action::set_order(server, Some(order)), Action::Restart { server }]
+    vec![Action::RepairStep { server, order: Some(order) }, Action::Restart { server }]
 }
 
 /// Builds the request for a membership that differs only in one server's seat.

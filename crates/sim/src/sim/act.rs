@@ -17,23 +17,40 @@ use super::Circumstances;
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
 use super::node::Down;
 use super::stamped::Stamped;
-use super::{ActError, Action, ActionKind, World};
+use super::{ActError, Action, World};
+use crate::legacy;
 use crate::trace::{DiskRecord, EventId, EventKind, NO_PENDING_WRITE, StopReason};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::{Ppm, Rng};
-use raftbank_bank::base::{ClientId, Endpoint, ServerId};
+use raftbank_bank::base::{Change, ClientId, Endpoint, Rules, ServerId};
 use raftbank_bank::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
+use raftbank_bank::disk::order::ORDER_KEY;
 use raftbank_bank::disk::{DiskError, Write};
 use rand::RngExt;
 use std::sync::Arc;
+
+impl Action {
+    /// Converts an action from outside the world into the one to execute. A repair's step becomes
+    /// the edit as which it is printed, so that the run replays from its text.
+    pub(crate) fn into_input(self, rules: Rules) -> Self {
+        let action = match self {
+            Self::RepairStep { server, order } => {
+                let value = order.map(|order| order.to_string());
+                Self::Edit { server, key: ORDER_KEY.to_owned(), value }
+            }
+            other => other,
+        };
+        if !rules.has(Change::PlainEdits) {
+            return legacy::action::edit_as_repair_step(&action).unwrap_or(action);
+        }
+        action
+    }
+}
 
 impl World {
     /// Executes an action now and records it. An action that [`World::check`] rejects changes
     /// nothing and is not recorded.
     pub fn act(&mut self, action: Action) -> Result<(), ActError> {
-        // An outside action may write a repair's order. A run saved by an early release executes
-        // that as a step of the repair, and a new run as a plain edit of the disk. `into_input`
-        // converts the action accordingly, and leaves any other as it is.
         let action = action.into_input(self.config().rules);
         self.check(&action)?;
 
@@ -67,59 +84,60 @@ impl World {
 
     /// Executes an action that [`World::check`] has accepted. `cause` is its event.
     fn execute_action(&mut self, action: &Action, cause: EventId) -> Result<(), ActError> {
-        match action.kind() {
-            ActionKind::Crash { server } => self.crash(server, cause),
-            ActionKind::Restart { server } => {
+        match *action {
+            Action::Crash { server } => self.crash(server, cause),
+            Action::Restart { server } => {
                 self.boot(server, Some(cause));
                 // The restart may reveal that the disk is damaged, so that the server cannot vote
                 // yet. A pending membership request then asks for it as a learner first.
                 self.restage_requested_members(cause);
             }
-            ActionKind::Isolate { server } => {
+            Action::Isolate { server } => {
                 self.network.channel.isolate(server, self.origin.config.server_ids())
             }
-            ActionKind::Partition { groups } => self.network.channel.partition(groups.clone()),
+            Action::Partition { ref groups } => self.network.channel.partition(groups.clone()),
             // `Heal` ends the partition and restores every link. `Unite` only ends the partition.
-            ActionKind::Heal => self.network.channel.heal(),
-            ActionKind::Unite => self.network.channel.unite(),
-            ActionKind::Cut { from, to } => self.network.channel.cut(from, to),
-            ActionKind::Mend { from, to } => self.network.channel.restore(from, to),
-            ActionKind::Submit { client, operation, via } => {
+            Action::Heal => self.network.channel.heal(),
+            Action::Unite => self.network.channel.unite(),
+            Action::Cut { from, to } => self.network.channel.cut(from, to),
+            Action::Mend { from, to } => self.network.channel.restore(from, to),
+            Action::Submit { client, operation, via } => {
                 return self.submit(client, operation, via, cause);
             }
-            ActionKind::Network { settings } => self.network.channel.set(settings),
-            ActionKind::Link { from, to, settings } => {
+            Action::Network { settings } => self.network.channel.set(settings),
+            Action::Link { from, to, settings } => {
                 self.network.channel.set_link(from, to, settings)
             }
             // The next append with blocks on this link will arrive altered.
-            ActionKind::Tamper { from, to } => _ = self.network.tampers.insert((from, to)),
-            ActionKind::Pause { server } => self.pause(server),
-            ActionKind::Resume { server } => self.resume(server, cause),
-            ActionKind::Clock { server, rate } => self.set_clock_rate(server, rate, cause),
-            ActionKind::Members { membership } => return self.change_members(membership, cause),
-            ActionKind::TransferLeadership { to } => return self.transfer_leadership(to, cause),
-            ActionKind::Stop { server } => self.shut_down(server, cause),
-            ActionKind::Snapshot { server } => self.take_snapshot(server, cause),
-            ActionKind::Drop { message } => self.drop_message(message, cause),
-            ActionKind::Delay { message, by } => self.delay_message(message, by),
-            ActionKind::Duplicate { message } => self.duplicate_message(message),
-            ActionKind::Nudge { server } => {
+            Action::Tamper { from, to } => _ = self.network.tampers.insert((from, to)),
+            Action::Pause { server } => self.pause(server),
+            Action::Resume { server } => self.resume(server, cause),
+            Action::Clock { server, rate } => self.set_clock_rate(server, rate, cause),
+            Action::Members { ref membership } => return self.change_members(membership, cause),
+            Action::TransferLeadership { to } => return self.transfer_leadership(to, cause),
+            Action::Stop { server } => self.shut_down(server, cause),
+            Action::Snapshot { server } => self.take_snapshot(server, cause),
+            Action::Drop { message } => self.drop_message(message, cause),
+            Action::Delay { message, by } => self.delay_message(message, by),
+            Action::Duplicate { message } => self.duplicate_message(message),
+            Action::Nudge { server } => {
                 // A nudge fires the server's election timeout now.
                 let now = self.local(server);
                 self.running_server_mut(server).nudge(now);
                 self.after_server(server, Some(cause));
             }
-            ActionKind::Load { rate } => self.set_load(rate, cause),
-            ActionKind::Chaos { strength } => self.set_chaos(strength, cause),
-            ActionKind::Repair { server } => self.request_repair(server, cause),
-            ActionKind::RepairStep { server, order } => self.write_order(server, order, cause),
-            ActionKind::CancelRepair { server } => self.cancel_repair(server, cause),
-            ActionKind::DiskSync { server, sync } => self.set_disk_sync(server, sync),
-            ActionKind::Edit { server, key, value } => {
+            Action::Load { rate } => self.set_load(rate, cause),
+            Action::Chaos { strength } => self.set_chaos(strength, cause),
+            Action::Repair { server } => self.request_repair(server, cause),
+            Action::RepairStep { server, order } => self.write_order(server, order, cause),
+            Action::CancelRepair { server } => self.cancel_repair(server, cause),
+            Action::DiskSync { server, sync } => self.set_disk_sync(server, sync),
+            Action::Edit { server, ref key, ref value } => {
+                let (key, value) = (key.as_str(), value.as_deref());
                 let write = value.map_or(Write::remove(key), |value| Write::put(key, value));
                 self.edit(server, &[write], cause);
             }
-            ActionKind::FillDisk { server } => {
+            Action::FillDisk { server } => {
                 // The server stops as if the first write of its sync had found no room.
                 let key = match self.nodes[&server].writes_being_synced().first() {
                     Some(write) => write.key().to_string(),
@@ -127,71 +145,68 @@ impl World {
                 };
                 self.stop(server, StopReason::DiskFull { key }, Some(cause));
             }
-            ActionKind::Lie { server, trick } => self.machine(server).lie(trick),
+            Action::Lie { server, trick } => self.machine(server).lie(trick),
         }
         Ok(())
     }
 
     /// Checks whether an action is possible now, without changing anything.
     pub fn check(&self, action: &Action) -> Result<(), ActError> {
-        match action.kind() {
-            ActionKind::Crash { server } => self.check_is_up(server),
-            ActionKind::Nudge { server }
-            | ActionKind::FillDisk { server }
-            | ActionKind::Pause { server }
-            | ActionKind::Stop { server }
-            | ActionKind::Snapshot { server } => self.check_is_running(server),
-            ActionKind::Members { membership } => self.check_members(membership),
-            ActionKind::TransferLeadership { to } => self.check_transfer(to),
-            ActionKind::Resume { server } => self.check_is_paused(server),
-            ActionKind::Restart { server } => self.check_is_down(server),
-            ActionKind::Repair { server } => self.check_repair(server),
-            ActionKind::RepairStep { server, .. } => self.check_is_down(server),
-            ActionKind::CancelRepair { server } => self.check_cancel_repair(server),
-            ActionKind::DiskSync { server, sync } => self.check_disk_sync(server, sync),
-            ActionKind::Edit { server, key, value } => {
-                if key.len() > KEY_LONGEST || value.map_or(0, str::len) > VALUE_LONGEST {
+        match *action {
+            Action::Crash { server } => self.check_is_up(server),
+            Action::Nudge { server }
+            | Action::FillDisk { server }
+            | Action::Pause { server }
+            | Action::Stop { server }
+            | Action::Snapshot { server } => self.check_is_running(server),
+            Action::Members { ref membership } => self.check_members(membership),
+            Action::TransferLeadership { to } => self.check_transfer(to),
+            Action::Resume { server } => self.check_is_paused(server),
+            Action::Restart { server } => self.check_is_down(server),
+            Action::Repair { server } => self.check_repair(server),
+            Action::RepairStep { server, .. } => self.check_is_down(server),
+            Action::CancelRepair { server } => self.check_cancel_repair(server),
+            Action::DiskSync { server, sync } => self.check_disk_sync(server, sync),
+            Action::Edit { server, ref key, ref value } => {
+                if key.len() > KEY_LONGEST || value.as_ref().map_or(0, String::len) > VALUE_LONGEST
+                {
                     return Err(ActError::Edit);
                 }
                 self.check_is_down(server)
             }
-            ActionKind::Isolate { server } => self.check_server(server),
-            ActionKind::Lie { server, .. } => {
+            Action::Isolate { server } => self.check_server(server),
+            Action::Lie { server, .. } => {
                 self.check_server(server)?;
                 let signs = self.origin.setup.keys.is_some();
                 if signs { Ok(()) } else { Err(ActError::NobodySigns) }
             }
-            ActionKind::Partition { groups } => groups
+            Action::Partition { ref groups } => groups
                 .check(self.origin.config.server_ids(), self.origin.config.client_ids())
                 .map_err(ActError::Groups),
-            ActionKind::Heal | ActionKind::Unite | ActionKind::Chaos { .. } => Ok(()),
-            ActionKind::Load { rate } if rate.is_valid() => Ok(()),
-            ActionKind::Load { rate } => Err(ActError::Load(rate)),
-            ActionKind::Cut { from, to } | ActionKind::Mend { from, to } => {
-                self.check_link(from, to)
-            }
-            ActionKind::Submit { client, via, .. } => {
+            Action::Heal | Action::Unite | Action::Chaos { .. } => Ok(()),
+            Action::Load { rate } if rate.is_valid() => Ok(()),
+            Action::Load { rate } => Err(ActError::Load(rate)),
+            Action::Cut { from, to } | Action::Mend { from, to } => self.check_link(from, to),
+            Action::Submit { client, via, .. } => {
                 via.map_or(Ok(()), |server| self.check_server(server))?;
                 self.check_client(client)?;
                 self.clients[&client].client.may_submit(via).map_err(ActError::Submit)
             }
-            ActionKind::Network { settings } => settings.validate().map_err(ActError::Network),
-            ActionKind::Link { from, to, settings } => {
+            Action::Network { settings } => settings.validate().map_err(ActError::Network),
+            Action::Link { from, to, settings } => {
                 self.check_link(from, to)?;
                 settings.map_or(Ok(()), |own| own.validate()).map_err(ActError::Network)
             }
-            ActionKind::Tamper { from, to } => {
+            Action::Tamper { from, to } => {
                 self.check_link(Endpoint::Server(from), Endpoint::Server(to))
             }
-            ActionKind::Clock { server, rate } => {
+            Action::Clock { server, rate } => {
                 self.check_server(server)?;
                 let is_valid = (RATE_SLOWEST..=RATE_FASTEST).contains(&rate);
                 if is_valid { Ok(()) } else { Err(ActError::Clock(rate)) }
             }
-            ActionKind::Drop { message } | ActionKind::Duplicate { message } => {
-                self.check_message(message)
-            }
-            ActionKind::Delay { message, by } => self.check_delay(message, by),
+            Action::Drop { message } | Action::Duplicate { message } => self.check_message(message),
+            Action::Delay { message, by } => self.check_delay(message, by),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The error for an action that the world (the simulated cluster) rejects.
 
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
+use super::slow_disk::SYNC_LONGEST;
 use crate::action::LoadRate;
 use raftbank_bank::base::random::{Ppm, percent};
 use raftbank_bank::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Span};
@@ -69,8 +70,7 @@ pub enum ActError {
     /// The groups do not fit this cluster.
     #[error(transparent)]
     Groups(GroupsError),
-    /// The network's settings are out of bounds. This enum is part of the released API and cannot
-    /// grow, so newer errors use this variant too.
+    /// The network's settings are out of bounds.
     #[error("{0}")]
     Network(String),
     /// The key or value of a disk edit is too long.
@@ -79,17 +79,25 @@ pub enum ActError {
         VALUE_LONGEST >> 10
     )]
     Edit,
+    /// The time is out of bounds for a disk's sync.
+    #[error("a disk syncs in 0s to {SYNC_LONGEST}; it cannot take {0}")]
+    DiskSync(Span),
+    /// The run's engine revision has no repairs.
+    #[error("an older engine wrote this run, and it cannot repair servers")]
+    TooOldToRepair,
+    /// The run's engine revision cannot cancel a repair.
+    #[error("an older engine wrote this run, and it cannot cancel a repair")]
+    TooOldToCancelRepair,
+    /// There is no repair to cancel.
+    #[error("no repair of {0} is in progress")]
+    NoRepair(ServerId),
+    /// The membership's only voter would be this server, which is being repaired.
+    #[error("{0} cannot vote until it has caught up; keep another voter")]
+    NoReadyVoter(ServerId),
     /// A server can lie only if signatures are on, since nothing could prove the lie otherwise.
     #[error("a lie cannot be proved without signatures; switch on the rule 'signatures' first")]
     NobodySigns,
     /// The client cannot send this request now.
     #[error(transparent)]
     Submit(SubmitError),
-}
-
-impl ActError {
-    /// Builds an error that has no variant of its own.
-    pub(super) fn other(why: impl Into<String>) -> Self {
-        Self::Network(why.into())
-    }
 }

@@ -19,7 +19,7 @@ use super::fault;
 use super::node::Down;
 use super::schedule::{Due, Entry, Incarnation, Wake};
 use super::world::World;
-use crate::action::{Action, ActionKind, Chaos};
+use crate::action::{Action, Chaos};
 use crate::trace::EventId;
 use raftbank_bank::base::random::{CERTAIN, Ppm, Rng, happens, span_between, stream};
 use raftbank_bank::base::{Endpoint, ServerId, Span, Time};
@@ -313,7 +313,7 @@ impl World {
             return None;
         }
         let action = action(server);
-        let crashes = matches!(action.kind(), ActionKind::Crash { .. });
+        let crashes = matches!(action, Action::Crash { .. });
         if !self.inject(action) {
             return None;
         }

@@ -3,7 +3,7 @@
 //! An action alone does not tell what it changed: the same partition may cut a server off, or bring
 //! one back. Nor do the earlier actions, because random faults are not among them.
 
-use super::{Action, ActionKind, World};
+use super::{Action, World};
 use raftbank_bank::base::{Endpoint, Index, Membership};
 use raftbank_bank::channel::{Channel, Settings};
 
@@ -25,7 +25,7 @@ pub struct Circumstances {
 impl Circumstances {
     /// Describes the world just before an action. Requests are many, and get no record.
     pub(super) fn of(world: &World, action: &Action) -> Option<Self> {
-        if matches!(action.kind(), ActionKind::Submit { .. }) {
+        if matches!(*action, Action::Submit { .. }) {
             return None;
         }
         let view = world.view();
@@ -36,7 +36,7 @@ impl Circumstances {
             severed: Vec::new(),
             restored: 0,
         };
-        if let ActionKind::Partition { groups } = action.kind() {
+        if let Action::Partition { ref groups } = *action {
             let channel = world.channel();
             for (one, other) in links(world).filter(|link| !is_cut_both_ways(channel, *link)) {
                 let was_open = channel.groups().is_none_or(|old| old.connect(one, other));

@@ -10,7 +10,7 @@
 
 use super::schedule::{Due, Wake};
 use super::world::World;
-use crate::action::{Action, ActionKind, LoadRate};
+use crate::action::{Action, LoadRate};
 use crate::trace::EventId;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::{CERTAIN, Ppm, Rng, happens, span_between, stream};
@@ -103,7 +103,7 @@ impl World {
         let config = &self.origin.config;
         let supply = self.origin.setup.opening.balances().values().sum();
         let action = self.load.draw(config.clients, config.opening_balance, supply);
-        let ActionKind::Submit { client, operation, .. } = action.kind() else {
+        let Action::Submit { client, operation, .. } = action else {
             unreachable!("load only submits requests")
         };
         if self.clients[&client].client.unanswered() < MAX_PENDING {

@@ -5,7 +5,7 @@
 //! server acknowledges anything that the storage does not hold. If the storage rejects a write, the
 //! server's disk counts as full, which is recorded in the run as an action.
 
-use super::{ActError, Action, ActionKind, Disks, Simulation, World};
+use super::{ActError, Action, Disks, Simulation, World};
 use crate::trace::{EventId, EventKind};
 use raftbank_bank::base::{ClientId, ServerId, Time};
 use raftbank_bank::client::Client;
@@ -72,12 +72,12 @@ impl<D: Disk> Mirror<D> {
     /// storage holds now, which the user may have edited.
     pub fn act(&mut self, simulation: &mut Simulation, action: Action) -> Result<(), ActError> {
         self.copy_mended(simulation);
-        match action.kind() {
-            ActionKind::Restart { server }
-            | ActionKind::Repair { server }
-            | ActionKind::CancelRepair { server } => self.take_edits(simulation, server)?,
+        match action {
+            Action::Restart { server }
+            | Action::Repair { server }
+            | Action::CancelRepair { server } => self.take_edits(simulation, server)?,
             // Ending chaos restarts the servers that it crashed.
-            ActionKind::Chaos { .. } => {
+            Action::Chaos { .. } => {
                 self.take_edits_of(simulation, |world| world.restarts_by(Time(u64::MAX)));
             }
             _ => {}
@@ -136,7 +136,7 @@ impl<D: Disk> Mirror<D> {
             // Truncating is harmless: a key or value above our limits is unreadable either way.
             let key = truncate(&difference.key, KEY_LONGEST);
             let value = difference.theirs.map(|value| truncate(&value, VALUE_LONGEST));
-            simulation.act(Action::edit(server, &key, value))?;
+            simulation.act(Action::Edit { server, key, value })?;
         }
         Ok(())
     }
@@ -160,9 +160,9 @@ impl<D: Disk> Mirror<D> {
             match &event.what {
                 EventKind::Crashed { server, .. } => self.copy_server(simulation, *server),
                 EventKind::Acted(action) => {
-                    if let ActionKind::Edit { server, .. }
-                    | ActionKind::Repair { server }
-                    | ActionKind::RepairStep { server, .. } = action.kind()
+                    if let Action::Edit { server, .. }
+                    | Action::Repair { server }
+                    | Action::RepairStep { server, .. } = **action
                     {
                         self.copy_server(simulation, server);
                     }

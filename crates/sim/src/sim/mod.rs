@@ -102,7 +102,7 @@ pub use simulation::{Simulation, TRACE_CAPACITY};
 pub use stamped::Stamped;
 pub use world::{World, WorldError};
 
-pub use crate::action::{Action, ActionKind, Chaos, LoadRate, Trick};
+pub use crate::action::{Action, Chaos, LoadRate, Trick};
 
 #[cfg(test)]
 mod fault_tests;

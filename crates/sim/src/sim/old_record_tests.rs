@@ -172,7 +172,12 @@ fn a_block_that_is_restored_after_the_start_answers_no_new_request() {
     disks.clients.clear();
     let block = disks.servers.get_mut(&server).unwrap().insert("block/2".into(), "{".into());
     let mut bank = open(disks, Revision::CURRENT);
-    bank.act(Action::edit(server, "block/2", block.map(|text| text.to_string()))).unwrap();
+    bank.act(Action::Edit {
+        server,
+        key: "block/2".to_owned(),
+        value: block.map(|text| text.to_string()),
+    })
+    .unwrap();
     act(&mut bank, &["restart S1", "nudge S1", "Alice: transfer Bob 10 via S1"]);
     assert_goes_on(&mut bank, 79);
 }

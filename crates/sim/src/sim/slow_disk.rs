@@ -19,8 +19,7 @@ impl World {
     pub(super) fn check_disk_sync(&self, id: ServerId, sync: Span) -> Result<(), ActError> {
         self.check_server(id)?;
         if sync > SYNC_LONGEST {
-            let why = format!("a disk syncs in 0s to {SYNC_LONGEST}; it cannot take {sync}");
-            return Err(ActError::other(why));
+            return Err(ActError::DiskSync(sync));
         }
         Ok(())
     }

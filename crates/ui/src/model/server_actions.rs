@@ -11,7 +11,7 @@ use crate::model::command::Command;
 use raftbank_bank::base::{ServerId, Span};
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
-use raftbank_sim::sim::{Action, ActionKind, World};
+use raftbank_sim::sim::{Action, World};
 use raftbank_view::ClusterView;
 
 /// The sync time of a slow disk, unless all disks take more than half of that.
@@ -130,12 +130,12 @@ type Candidate = (Verb, Vec<Action>);
 fn candidates(world: &World, view: &ClusterView, server: ServerId) -> Vec<Candidate> {
     let Some(node) = world.node(server) else { return Vec::new() };
     let power = [
-        needs_repair(world, server).then(|| (Verb::Repair, Action::repair(server))),
+        needs_repair(world, server).then(|| (Verb::Repair, Action::Repair { server })),
         Some(match node.server() {
             Some(_) => (Verb::Crash, Action::Crash { server }),
             None => (Verb::Restart, Action::Restart { server }),
         }),
-        Some((Verb::CancelRepair, Action::cancel_repair(server))),
+        Some((Verb::CancelRepair, Action::CancelRepair { server })),
     ];
     let has_new_blocks = node.server().is_some_and(|running| running.applied() > running.base());
     let [first_change, second_change] = membership(world, server);
@@ -186,8 +186,7 @@ fn moves(world: &World, view: &ClusterView, server: ServerId) -> Vec<Candidate> 
 fn restores_everything(world: &World, actions: &[Action]) -> bool {
     !world.channel().has_own_links()
         && actions.split_last().is_some_and(|(last, mends)| {
-            matches!(last.kind(), ActionKind::Unite)
-                && mends.len() == world.channel().cuts().count()
+            matches!(*last, Action::Unite) && mends.len() == world.channel().cuts().count()
         })
 }
 
@@ -195,9 +194,9 @@ fn disk_speed(world: &World, id: ServerId) -> (Verb, Action) {
     let usual = world.config().disk_sync;
     if world.disk_sync(id) == usual {
         let slow = usual.times(2).max(SLOW_SYNC);
-        (Verb::SlowDisk, Action::disk_sync(id, slow))
+        (Verb::SlowDisk, Action::DiskSync { server: id, sync: slow })
     } else {
-        (Verb::RestoreDisk, Action::disk_sync(id, usual))
+        (Verb::RestoreDisk, Action::DiskSync { server: id, sync: usual })
     }
 }
 

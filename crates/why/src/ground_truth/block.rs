@@ -3,7 +3,7 @@
 //! A fact is a claim that an answer to "Why?" makes. Each check returns the kind of the fact, for
 //! the test's counts, and whether the servers' recorded states and events bear it out.
 
-use super::recording::{action, arrived, reported, sent};
+use super::recording::{action, arrived, reported, sent, under_repair};
 use super::{CheckResult, GroundTruth};
 use crate::facts::{BlockFact, BlockLoss, CommitBasis, Decider};
 use raftbank_bank::base::{Endpoint, ServerId, Set};
@@ -182,8 +182,8 @@ impl GroundTruth<'_> {
         let text = after.block_text(block.height());
 
         // A user's edit and a step of a repair are both actions that write to the disk.
-        let is_edit = action(event).is_some_and(|action| action.repair_step().is_none());
-        let repaired = action(event).and_then(|action| action.repair_step());
+        let is_edit = action(event).is_some_and(|action| under_repair(action).is_none());
+        let repaired = action(event).and_then(under_repair);
         let saved_in = self.recording.first_saved.get(&(block.hash(), id));
         let was_saved = saved_in.is_some_and(|turn| *turn < self.recording.turn(event));
         match how {

@@ -140,7 +140,7 @@ fn check_run(seed: u64) -> Report {
         // Faults and repairs lead to short-lived states, which evenly spread questions would miss.
         let is_fault = events.iter().any(is_fault);
         let mut actions = events.iter().filter_map(recording::action);
-        let is_repair = actions.any(|action| action.repair_step().is_some());
+        let is_repair = actions.any(|action| recording::under_repair(action).is_some());
         let follows_fault = is_fault && fault_moments_left > 0 && rng.random_ratio(1, 3);
         if follows_fault || is_repair || rng.random_ratio(1, pace) {
             fault_moments_left -= u32::from(follows_fault);

@@ -398,3 +398,11 @@ pub(super) fn is_majority(members: &Membership, counts: impl Fn(ServerId) -> boo
     sets.iter()
         .all(|set| set.is_empty() || 2 * set.iter().filter(|id| counts(**id)).count() > set.len())
 }
+
+/// Returns the server, if the action requests its repair or is a later step of that repair.
+pub(super) fn under_repair(action: &Action) -> Option<ServerId> {
+    match *action {
+        Action::Repair { server } | Action::RepairStep { server, order: Some(_) } => Some(server),
+        _ => None,
+    }
+}

@@ -9,7 +9,7 @@ use crate::facts::{Contact, CrashCause, DiskFact, MemberStatus, ServerFact};
 use raftbank_bank::base::{Endpoint, ServerId, Span, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::{Message, Position, RequestVote};
-use raftbank_sim::sim::{Action, ActionKind, Down};
+use raftbank_sim::sim::{Action, Down};
 use raftbank_sim::trace::{Event, EventKind, StopReason};
 
 /// The kinds that a full run of the test must see at least once.
@@ -225,7 +225,7 @@ impl GroundTruth<'_> {
             }
             DiskFact::Edited { server, edit, .. } => (
                 "edited",
-                matches!(edit.action.kind(), ActionKind::Edit { server: edited, .. } if edited == *server),
+                matches!(edit.action, Action::Edit { server: edited, .. } if edited == *server),
             ),
             DiskFact::Repairing { server, stage } => {
                 ("repairing", self.world.repair_stage(*server) == Some(*stage))
@@ -250,11 +250,10 @@ impl GroundTruth<'_> {
 
     /// Returns the sync time that was last set for a server's disk.
     fn sync_of(&self, id: ServerId) -> Span {
-        let set =
-            self.world.actions().iter().rev().find_map(|stamped| match stamped.action.kind() {
-                ActionKind::DiskSync { server, sync } if server == id => Some(sync),
-                _ => None,
-            });
+        let set = self.world.actions().iter().rev().find_map(|stamped| match stamped.action {
+            Action::DiskSync { server, sync } if server == id => Some(sync),
+            _ => None,
+        });
         set.unwrap_or(self.world.config().disk_sync)
     }
 
@@ -272,8 +271,8 @@ impl GroundTruth<'_> {
     }
 
     fn was_edited(&self, id: ServerId) -> bool {
-        self.world.actions().iter().any(|stamped| match stamped.action.kind() {
-            ActionKind::Edit { server, .. } | ActionKind::Repair { server } => server == id,
+        self.world.actions().iter().any(|stamped| match stamped.action {
+            Action::Edit { server, .. } | Action::Repair { server } => server == id,
             _ => false,
         })
     }

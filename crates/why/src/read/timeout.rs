@@ -7,7 +7,7 @@ use super::visit::pending_read;
 use crate::past;
 use crate::request_history::RequestHistory;
 use raftbank_bank::base::{Endpoint, ServerId, Span};
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// Returns the id of the first event after the timeout of the read that began in `started`,
@@ -35,9 +35,9 @@ pub(super) fn expiry(
             return Some(EventId(event.id.0 + 1));
         }
         let EventKind::Acted(action) = &event.what else { continue };
-        match action.kind() {
-            ActionKind::Pause { server: who } if who == server => is_paused = true,
-            ActionKind::Resume { server: who } if who == server => {
+        match **action {
+            Action::Pause { server: who } if who == server => is_paused = true,
+            Action::Resume { server: who } if who == server => {
                 is_paused = false;
                 resumed_at = Some(event.at);
             }

@@ -8,7 +8,7 @@ use crate::vote::received_votes;
 use raftbank_bank::base::{Endpoint, Membership, ServerId, Set, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::Message;
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventId, EventKind, Trace};
 
 /// The election in which a leader won its term.
@@ -91,8 +91,8 @@ pub(crate) fn origin<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&
 pub(crate) fn trigger(cause: &Event) -> Option<Trigger> {
     match &cause.what {
         EventKind::Timer(_) => Some(Trigger::Timeout),
-        EventKind::Acted(action) => match action.kind() {
-            ActionKind::Nudge { server } => Some(Trigger::Nudge(server)),
+        EventKind::Acted(action) => match **action {
+            Action::Nudge { server } => Some(Trigger::Nudge(server)),
             _ => None,
         },
         EventKind::Arrived(envelope) => {

@@ -44,6 +44,8 @@ pub(super) enum Kind {
     Crash,
     Start,
     Note,
+    /// The one kind that [`KINDS`] lacks, because no word or pattern of a user can stand for it.
+    Handover,
 }
 
 /// A required field that a line lacks.
@@ -90,11 +92,18 @@ impl Kind {
     }
 
     pub(super) fn name(self) -> &'static str {
-        KINDS[self as usize].0
+        self.row().0
     }
 
     pub(super) fn example(self) -> &'static str {
-        KINDS[self as usize].1
+        self.row().1
+    }
+
+    fn row(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Handover => ("HANDOVER", "000516 HANDOVER S1 -> S2 term=4"),
+            listed => KINDS[listed as usize],
+        }
     }
 
     /// Builds the event. Returns `Ok(None)` for index -1, which precedes the first entry.

@@ -75,8 +75,6 @@ pub(super) struct OwnLine<'a> {
     body: Body<'a>,
     /// Whether the line may mean something else, so that it must not prove a violation.
     is_guess: bool,
-    /// Whether this is a note such as `HANDOVER S1 -> S2`. The released `KINDS` cannot grow.
-    is_handover: bool,
 }
 
 /// The reason why a line with a kind is malformed.
@@ -118,8 +116,8 @@ impl<'a> OwnLine<'a> {
                 return Some(Self::split(kind, time, rest));
             }
             if name == "HANDOVER" {
-                let note = Self::split(Kind::Note, time, rest);
-                return note.peer.is_some().then_some(Self { is_handover: true, ..note });
+                return Some(Self::split(Kind::Handover, time, rest))
+                    .filter(|line| line.peer.is_some());
             }
             if let Some(kind) = Kind::parse(name) {
                 let is_first = || ends_header(before, line);
@@ -146,9 +144,10 @@ impl<'a> OwnLine<'a> {
         let body = Body::parse(if peer.is_some() { after } else { rest });
         // A word such as `not` may reverse the meaning, except in a note or a kind that already
         // reports a failure.
-        let is_guess = body.has_negation && kind != Kind::Note && kind != Kind::Crash;
+        let is_guess =
+            body.has_negation && !matches!(kind, Kind::Note | Kind::Handover | Kind::Crash);
         let is_guess = is_guess && !matches!(kind, Kind::Deny | Kind::Reject | Kind::Timeout);
-        Self { fit: Fit::Certain, kind, time, speaker, peer, body, is_guess, is_handover: false }
+        Self { fit: Fit::Certain, kind, time, speaker, peer, body, is_guess }
     }
 
     /// Decides how well a line whose kind is in capitals fits this format. Returns `None` if it is
@@ -218,7 +217,9 @@ impl<'a> OwnLine<'a> {
             out.guess();
         }
         match peer {
-            Some(Peer::To(to)) if self.is_handover => out.detail(Detail::Transfer { to: Some(to) }),
+            Some(Peer::To(to)) if self.kind == Kind::Handover => {
+                out.detail(Detail::Transfer { to: Some(to) })
+            }
             _ => kind.into_iter().for_each(|kind| out.event(kind)),
         }
         Ok(())

@@ -2,9 +2,10 @@
 //! checksums of older runs are hashes of it (see the parent module).
 
 use super::{Frozen, join, put, put_formatted};
-use crate::action::{Action, ActionKind, Chaos, LoadRate, Trick};
+use crate::action::{Action, Chaos, LoadRate, Trick};
+use crate::legacy::action::{KeyAndValue, cancel_repair, disk_sync, repair_step};
 use raftbank_bank::bank::Operation;
-use raftbank_bank::base::Span;
+use raftbank_bank::base::{ServerId, Span};
 use raftbank_bank::channel::{Groups, LinkSettings, Settings};
 
 impl Frozen for Action {
@@ -49,27 +50,11 @@ impl Frozen for Action {
             Self::Duplicate { message } => put(out, "duplicate m{}", &[&message.0]),
             Self::Nudge { server } => put(out, "nudge {}", &[server]),
             // A request for a repair is stored as an edit of a special key, but has its own text.
-            Self::Edit { server, .. } if matches!(self.kind(), ActionKind::Repair { .. }) => {
-                put(out, "repair {}", &[server]);
-            }
-            Self::Edit { server, key, value } => {
-                // A real edit is written with the key that it changes, without any escape prefix.
-                let key = match self.kind() {
-                    ActionKind::Edit { key, .. } => key,
-                    _ => key,
-                };
-                let is_special =
-                    |c: char| c.is_whitespace() || c.is_control() || matches!(c, '"' | '\'' | '|');
-                if key.is_empty() || key.contains(is_special) {
-                    put(out, "edit {} {} ", &[server, &Quoted(key)]);
-                } else {
-                    put(out, "edit {} {} ", &[server, &key]);
-                }
-                match value {
-                    Some(value) => Quoted(value).write(out),
-                    None => "removed".write(out),
-                }
-            }
+            Self::Repair { server } => put(out, "repair {}", &[server]),
+            Self::Edit { server, key, value } => edit(out, server, (key.clone(), value.clone())),
+            Self::RepairStep { server, order } => edit(out, server, repair_step(*order)),
+            Self::CancelRepair { server } => edit(out, server, cancel_repair()),
+            Self::DiskSync { server, sync } => edit(out, server, disk_sync(*sync)),
             Self::Load { rate: LoadRate(0) } => "load off".write(out),
             Self::Load { rate } => put(out, "load {}/s", &[&Decimal(rate.0, 3)]),
             Self::Chaos { strength } => put(out, "chaos {}", &[strength]),
@@ -77,6 +62,19 @@ impl Frozen for Action {
             Self::Lie { server, trick: Some(trick) } => put(out, "lie {} {}", &[server, trick]),
             Self::Lie { server, trick: None } => put(out, "lie {} off", &[server]),
         }
+    }
+}
+
+fn edit(out: &mut Vec<u8>, server: &ServerId, (key, value): KeyAndValue) {
+    let is_special = |c: char| c.is_whitespace() || c.is_control() || matches!(c, '"' | '\'' | '|');
+    if key.is_empty() || key.contains(is_special) {
+        put(out, "edit {} {} ", &[server, &Quoted(&key)]);
+    } else {
+        put(out, "edit {} {} ", &[server, &key.as_str()]);
+    }
+    match value {
+        Some(value) => Quoted(&value).write(out),
+        None => "removed".write(out),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Records each server's role over time: follower, candidate, leader, paused or down.
 
-use crate::action::ActionKind;
+use crate::action::Action;
 use crate::trace::{Event, EventKind};
 use raftbank_bank::base::{MAX_SERVERS, ServerId, Term, Time};
 use raftbank_bank::server::Fact;
@@ -53,9 +53,9 @@ impl Roles {
             EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => {
                 self.interrupt(*server, Role::Down, event.at);
             }
-            EventKind::Acted(action) => match action.kind() {
-                ActionKind::Pause { server } => self.interrupt(server, Role::Paused, event.at),
-                ActionKind::Resume { server } => self.resume(server, event.at),
+            EventKind::Acted(action) => match **action {
+                Action::Pause { server } => self.interrupt(server, Role::Paused, event.at),
+                Action::Resume { server } => self.resume(server, event.at),
                 // Other actions change a role only through the events that they cause.
                 _ => {}
             },

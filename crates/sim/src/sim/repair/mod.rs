@@ -158,9 +158,7 @@ impl World {
     pub(super) fn check_repair(&self, id: ServerId) -> Result<(), ActError> {
         self.check_server(id)?;
         if !self.config().rules.has(Change::RecordLogEnd) {
-            return Err(ActError::other(
-                "an older engine wrote this run, and it cannot repair servers",
-            ));
+            return Err(ActError::TooOldToRepair);
         }
         Ok(())
     }
@@ -168,13 +166,11 @@ impl World {
     pub(super) fn check_cancel_repair(&self, id: ServerId) -> Result<(), ActError> {
         self.check_server(id)?;
         if !self.has_safe_repair() {
-            return Err(ActError::other(
-                "an older engine wrote this run, and it cannot cancel a repair",
-            ));
+            return Err(ActError::TooOldToCancelRepair);
         }
         match self.repair_stage(id) {
             Some(_) => Ok(()),
-            None => Err(ActError::other(format!("no repair of {id} is in progress"))),
+            None => Err(ActError::NoRepair(id)),
         }
     }
 
@@ -209,7 +205,8 @@ impl World {
     fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
         // A disk that has nothing else keeps an order that says that the repair has ended.
         let order = order.or(self.has_only_order(id).then_some(Order::ENDED));
-        let event = self.record(cause, EventKind::Acted(Action::set_order(id, order).into()));
+        let event =
+            self.record(cause, EventKind::Acted(Action::RepairStep { server: id, order }.into()));
         self.write_order(id, order, event);
     }
 

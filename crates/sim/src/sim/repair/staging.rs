@@ -25,11 +25,7 @@ impl World {
         wanted: &Membership,
     ) -> Result<Membership, ActError> {
         self.unready_voters(wanted).iter().try_fold(wanted.clone(), |members, id| {
-            Seat::Learner.given_to(*id, &members).ok_or_else(|| {
-                ActError::other(format!(
-                    "{id} cannot vote until it has caught up; keep another voter"
-                ))
-            })
+            Seat::Learner.given_to(*id, &members).ok_or(ActError::NoReadyVoter(*id))
         })
     }
 

@@ -178,8 +178,12 @@ impl World {
     fn start_as_new(&mut self, id: ServerId, cause: Option<EventId>) {
         // In the trace this is a reset to term 0, and the end of the repair.
         let reset = Order { step: Step::Reset(Term(0), Index::ZERO), rejoin: None };
-        self.record(cause, EventKind::Acted(Action::set_order(id, Some(reset)).into()));
-        let event = self.record(cause, EventKind::Acted(Action::set_order(id, None).into()));
+        self.record(
+            cause,
+            EventKind::Acted(Action::RepairStep { server: id, order: Some(reset) }.into()),
+        );
+        let event = self
+            .record(cause, EventKind::Acted(Action::RepairStep { server: id, order: None }.into()));
         let keys = self.nodes[&id].disk().image().keys();
         let removals: Vec<Write> = keys.cloned().map(Write::remove).collect();
         self.edit(id, &removals, event);

@@ -5,7 +5,7 @@
 //! limits what grows during it.
 
 use super::RunError;
-use crate::sim::{ActionKind, World};
+use crate::sim::{Action, World};
 
 /// The maximum total size of all disks, in UTF-16 units: three times what a browser stores. Logs,
 /// ledgers and the checkers' copies grow with it.
@@ -36,9 +36,9 @@ impl Budget {
         // A restart reads the server's whole disk, however short the action is.
         if acted {
             self.actions += 1;
-            let last = world.actions().last().map(|stamped| stamped.action.kind());
-            if let Some(ActionKind::Restart { server } | ActionKind::Repair { server }) = last {
-                self.read += world.node(server).map_or(0, |node| node.disk().used());
+            let last = world.actions().last().map(|stamped| &stamped.action);
+            if let Some(Action::Restart { server } | Action::Repair { server }) = last {
+                self.read += world.node(*server).map_or(0, |node| node.disk().used());
             }
         }
 

@@ -41,7 +41,7 @@ mod timed;
 pub use ddmin::ddmin;
 
 use super::swarm::{Breach, Failure, FailureKind, FailureReason, SwarmRun, guarded};
-use super::{Action, ActionKind, Config, Disks, Run, Simulation};
+use super::{Action, Config, Disks, Run, Simulation};
 use raftbank_bank::base::{Set, Span, Time};
 use raftbank_bank::server::Setup;
 use settings::{SIMPLER, Simplify};
@@ -248,11 +248,9 @@ impl Shrinker<'_> {
     fn fewer_kinds(&mut self, mut case: Case) -> Case {
         // One action of each kind.
         let mut kinds: Vec<Action> = Vec::new();
-        let is_alike =
-            |one: &Action, other: &Action| discriminant(&one.kind()) == discriminant(&other.kind());
-        let is_automatic = |action: &Action| {
-            matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. })
-        };
+        let is_alike = |one: &Action, other: &Action| discriminant(one) == discriminant(other);
+        let is_automatic =
+            |action: &Action| matches!(*action, Action::Load { .. } | Action::Chaos { .. });
         for first in [true, false] {
             let some = case.actions.iter().filter(|timed| is_automatic(&timed.action) == first);
             for TimedAction { action, .. } in some {

@@ -5,7 +5,7 @@
 //! of each damage. If enough were intact every time, then no repair or membership request may close
 //! the bank afterwards.
 
-use super::super::{Action, ActionKind, World};
+use super::super::{Action, World};
 use crate::sim::repair::Fitness;
 use raftbank_bank::base::{Map, Membership, ServerId, reached_by_quorum};
 use raftbank_bank::server::Server;
@@ -48,9 +48,9 @@ fn is_closed(world: &World) -> bool {
 /// Whether an action may take a vote from a server. Besides an edit, that is a request to repair an
 /// empty disk, which declares that the disk has lost its content.
 pub(super) fn is_damage(world: &World, action: &Action) -> bool {
-    match action.kind() {
-        ActionKind::Edit { .. } => true,
-        ActionKind::Repair { server } => {
+    match *action {
+        Action::Edit { .. } => true,
+        Action::Repair { server } => {
             world.node(server).is_some_and(|node| node.disk().image().is_empty())
         }
         _ => false,
@@ -97,7 +97,11 @@ mod tests {
 
     fn edit(driver: &mut SwarmRun, key: &str, value: Option<&str>) {
         let server = "S1".parse().unwrap();
-        assert!(driver.act(Action::edit(server, key, value.map(str::to_owned))));
+        assert!(driver.act(Action::Edit {
+            server,
+            key: key.to_owned(),
+            value: value.map(str::to_owned)
+        }));
     }
 
     /// S1 loses block 2. If S2 crashes too, no log reaches the end that S1 has recorded.

@@ -108,8 +108,8 @@ impl Swarm {
         if let Some(&server) = crashed.choose(&mut self.damage.rng)
             && may_damage
         {
-            self.act(Action::edit(server, &ServerKey::State.to_string(), None));
-            self.act(Action::repair(server));
+            self.act(Action::Edit { server, key: ServerKey::State.to_string(), value: None });
+            self.act(Action::Repair { server });
         }
         let mut removed = crashed.iter().filter(|_| happens(&mut self.damage.rng, CERTAIN / 2));
         let smaller =
@@ -169,10 +169,10 @@ impl Swarm {
                 ServerKey::Snapshot | ServerKey::Change => false,
             };
             for key in self.keys_of(server).into_iter().filter(is_lost) {
-                self.act(Action::edit(server, &key.to_string(), None));
+                self.act(Action::Edit { server, key: key.to_string(), value: None });
             }
             self.damage.unnoticed.insert(server);
-            self.act(Action::repair(server));
+            self.act(Action::Repair { server });
         }
     }
 
@@ -205,7 +205,7 @@ impl Swarm {
             return self.damage_disk(server);
         }
         let cancels = happens(&mut self.damage.rng, CERTAIN / 6);
-        self.act(if cancels { Action::cancel_repair(server) } else { Action::repair(server) });
+        self.act(if cancels { Action::CancelRepair { server } } else { Action::Repair { server } });
     }
 
     /// Crashes a server and damages its disk. It is then repaired, restarted or left down.
@@ -215,13 +215,13 @@ impl Swarm {
         // With lying servers, the term and vote are spared: a repair takes the new term from the
         // other disks, and liars may have hidden a term from all of them.
         for (key, value) in self.damage.edits(&keys, !self.liars.has_any()) {
-            self.act(Action::edit(server, &key, value));
+            self.act(Action::Edit { server, key, value });
         }
         self.damage.unnoticed.insert(server);
         // After a power cut, nothing shows that an empty disk was ever used, so always repair one.
         let node = self.driver.world().node(server).expect("the server is in the cluster");
         if node.disk().image().is_empty() || happens(&mut self.damage.rng, CERTAIN / 3) {
-            self.act(Action::repair(server));
+            self.act(Action::Repair { server });
         } else if happens(&mut self.damage.rng, CERTAIN / 4 * 3) {
             self.act(Action::Restart { server });
         }
@@ -235,7 +235,7 @@ impl SwarmRun {
         let world = self.simulation.world();
         let down = damaged(world).into_iter().filter(|id| world.server(*id).is_none());
         for server in down.collect::<Vec<_>>() {
-            self.act(Action::repair(server));
+            self.act(Action::Repair { server });
         }
 
         // Every membership that is or may come into effect must be able to elect a leader.

@@ -93,7 +93,7 @@ impl SwarmRun {
             }
             let usual = self.config().disk_sync;
             if self.simulation.world().disk_sync(server) != usual {
-                self.act(Action::disk_sync(server, usual));
+                self.act(Action::DiskSync { server, sync: usual });
             }
             self.revive(server);
         }

@@ -4,7 +4,7 @@
 //! for its causes ([`Breach`]). Unlike the checkers of safety, they read the servers' state as well
 //! as the trace. What they remember of a server outlasts its restarts and a page reload.
 
-use super::super::{ActionKind, World};
+use super::super::{Action, World};
 use crate::trace::{Event, EventKind};
 use raftbank_bank::base::{Change, Index, Map, ServerId, Set, Time};
 use raftbank_bank::server::{Fact, Limits, Server};
@@ -98,7 +98,7 @@ impl ProgressChecks {
         for event in events {
             match &event.what {
                 EventKind::Tampered(_) => is_tampered = true,
-                EventKind::Acted(action) => self.observe_action(world, action.kind()),
+                EventKind::Acted(action) => self.observe_action(world, action),
                 EventKind::Server(
                     id,
                     Fact::BlockRefused { from, why, .. } | Fact::SnapshotRefused { from, why, .. },
@@ -120,13 +120,13 @@ impl ProgressChecks {
         self.check_stops(world);
     }
 
-    fn observe_action(&mut self, world: &World, action: ActionKind) {
+    fn observe_action(&mut self, world: &World, action: &Action) {
         let mut restart_timer = |id| _ = self.stops.insert(id, world.local_time(id));
-        match action {
-            ActionKind::Stop { server }
-            | ActionKind::Resume { server }
-            | ActionKind::DiskSync { server, .. } => restart_timer(server),
-            ActionKind::TransferLeadership { .. } => {
+        match *action {
+            Action::Stop { server }
+            | Action::Resume { server }
+            | Action::DiskSync { server, .. } => restart_timer(server),
+            Action::TransferLeadership { .. } => {
                 world.leaders().map(Server::id).for_each(restart_timer);
             }
             _ => {}

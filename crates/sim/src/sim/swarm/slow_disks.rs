@@ -28,13 +28,13 @@ impl Swarm {
         if let Some(server) = slow
             && happens(rng, CERTAIN / 2)
         {
-            self.act(Action::disk_sync(server, usual));
+            self.act(Action::DiskSync { server, sync: usual });
             return;
         }
         let leader = world.leader().filter(|_| happens(rng, CERTAIN / 2));
         let any =
             ServerId::new(rng.random_range(1..=servers)).expect("a plan draws 1 to 9 servers");
         let sync = span_between(rng, usual, election_timeout_max.times(2));
-        self.act(Action::disk_sync(leader.unwrap_or(any), sync));
+        self.act(Action::DiskSync { server: leader.unwrap_or(any), sync });
     }
 }

@@ -1,12 +1,12 @@
 //! Encodes actions as bytes for a run's seal (replay checksum). The parent module describes the
 //! format.
-//!
-//! It encodes the stored form, [`Action`], which cannot gain a variant. So it already covers every
-//! newer action, since those are stored as edits.
 
 use super::{Encode, fields, list, variant};
 use crate::action::{Action, Chaos, Trick};
+use crate::legacy::action::{self as legacy, KeyAndValue};
+use raftbank_bank::base::ServerId;
 use raftbank_bank::channel::{Groups, LinkSettings, Settings};
+use raftbank_bank::disk::order::Order;
 
 impl Encode for Action {
     fn encode(&self, out: &mut Vec<u8>) {
@@ -34,13 +34,24 @@ impl Encode for Action {
             Self::Delay { message, by } => variant(out, 20, &[message, by]),
             Self::Duplicate { message } => variant(out, 21, &[message]),
             Self::Nudge { server } => variant(out, 22, &[server]),
-            Self::Edit { server, key, value } => variant(out, 23, &[server, key, value]),
+            Self::Edit { server, key, value } => {
+                edit(out, server, legacy::edit(key, value.as_deref()))
+            }
+            Self::Repair { server } => edit(out, server, legacy::repair_step(Some(Order::REQUEST))),
+            Self::RepairStep { server, order } => edit(out, server, legacy::repair_step(*order)),
+            Self::CancelRepair { server } => edit(out, server, legacy::cancel_repair()),
+            Self::DiskSync { server, sync } => edit(out, server, legacy::disk_sync(*sync)),
             Self::Load { rate } => variant(out, 24, &[&rate.0]),
             Self::Chaos { strength } => variant(out, 25, &[strength]),
             Self::FillDisk { server } => variant(out, 26, &[server]),
             Self::Lie { server, trick } => variant(out, 27, &[server, trick]),
         }
     }
+}
+
+/// Encodes an edit, or an action that shares its code.
+fn edit(out: &mut Vec<u8>, server: &ServerId, (key, value): KeyAndValue) {
+    variant(out, 23, &[server, &key, &value]);
 }
 
 impl Encode for Groups {

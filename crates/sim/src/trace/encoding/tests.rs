@@ -269,7 +269,7 @@ impl Sampler {
             Action::Edit { server: server(), key: self.key(), value: self.optional(self.key()) },
             Action::Edit { server: server(), key: "a \"key\"\n".into(), value: None },
             Action::Edit { server: server(), key: "repair".into(), value: Some("salvage".into()) },
-            Action::repair(server()),
+            Action::Repair { server: server() },
             Action::Load { rate: LoadRate::OFF },
             Action::Load { rate: LoadRate(self.number::<u32>() * 500) },
             Action::FillDisk { server: server() },

@@ -13,7 +13,7 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::disk::layout::ServerKey;
 use raftbank_raft::base::random::percent;
 use raftbank_sim::sim::history::{Branches, LeaderSpan};
-use raftbank_sim::sim::{ActionKind, Circumstances, Simulation, Stamped, World};
+use raftbank_sim::sim::{Action, Circumstances, Simulation, Stamped, World};
 use serde::Deserialize;
 use std::ops::Range;
 
@@ -22,20 +22,17 @@ use std::ops::Range;
 pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
     let (world, actions) = (simulation.world(), simulation.world().actions());
     let mut faults = faults::list(simulation, 0);
-    faults
-        .retain(|fault| !matches!(actions[fault.start].action.kind(), ActionKind::FillDisk { .. }));
+    faults.retain(|fault| !matches!(actions[fault.start].action, Action::FillDisk { .. }));
     let crash_together = |one: &Range<usize>, next: &Range<usize>| {
         let both = &actions[one.start..next.end];
         both.iter().all(|stamped| {
-            stamped.at == both[0].at && matches!(stamped.action.kind(), ActionKind::Crash { .. })
+            stamped.at == both[0].at && matches!(stamped.action, Action::Crash { .. })
         })
     };
     let mut attacks: Vec<Range<usize>> = Vec::new();
     for together in faults.chunk_by(crash_together) {
         let is_hit = |server| {
-            together
-                .iter()
-                .any(|fault| actions[fault.start].action.kind() == ActionKind::Crash { server })
+            together.iter().any(|fault| actions[fault.start].action == Action::Crash { server })
         };
         if together.len() > 1 && circumstances(world, together[0].start).members.all().all(is_hit) {
             attacks.push(together[0].start..together[together.len() - 1].end);
@@ -57,7 +54,7 @@ pub(super) fn turn_of(world: &World, position: usize) -> u64 {
 
 /// A fault of the run that is shown.
 pub(crate) struct Attack<'a> {
-    pub action: ActionKind<'a>,
+    pub action: &'a Action,
     pub is_power_cut: bool,
     /// Whether the click made only one action. A cut of both directions takes two.
     is_single: bool,
@@ -79,39 +76,39 @@ impl<'a> Attack<'a> {
         let click = &world.actions()[positions];
         let action = main_action(click);
         let at = click[0].at;
-        let victims = match action {
-            ActionKind::Crash { server }
-            | ActionKind::Stop { server }
-            | ActionKind::Pause { server }
-            | ActionKind::Isolate { server } => vec![server],
-            ActionKind::Partition { .. } => cut_off(met),
+        let victims = match *action {
+            Action::Crash { server }
+            | Action::Stop { server }
+            | Action::Pause { server }
+            | Action::Isolate { server } => vec![server],
+            Action::Partition { .. } => cut_off(met),
             _ => Vec::new(),
         };
 
         // The attack hit the leader if that one's span lasted until the attack. A span that ends at
         // this very time counts after a crash, which ends it at once. After a cut it does not
         // count, because a cut ends no span at once, so something else had ended it.
-        let is_cut = matches!(action, ActionKind::Partition { .. } | ActionKind::Isolate { .. });
+        let is_cut = matches!(action, Action::Partition { .. } | Action::Isolate { .. });
         let has_lasted = |until: Time| until > at || (until == at && !is_cut);
         let spans = branches.viewed().history().leader_spans().iter();
         let latest = spans.filter(|led| led.span.from <= at).max_by_key(|led| led.term);
         let leader = latest
             .filter(|led| victims.contains(&led.leader) && led.span.until.is_none_or(has_lasted))
             .copied();
-        let is_power_cut = click.len() > 1 && matches!(action, ActionKind::Crash { .. });
+        let is_power_cut = click.len() > 1 && matches!(action, Action::Crash { .. });
         Self { action, is_power_cut, is_single: click.len() == 1, at, met, end, victims, leader }
     }
 
     /// Says what `subject` did: `You crashed S2, the leader.`
     pub(crate) fn description(&self, subject: &str, chain: BankChain) -> String {
-        let predicate = match self.action {
+        let predicate = match *self.action {
             _ if self.is_power_cut => "cut the power".to_owned(),
-            ActionKind::Crash { .. } => format!("crashed {}", self.victim_names()),
-            ActionKind::Stop { .. } => format!("shut down {}", self.victim_names()),
-            ActionKind::Pause { .. } => format!("paused {}", self.victim_names()),
-            ActionKind::Partition { .. } => self.partition(),
-            ActionKind::Isolate { .. } => format!("cut off {}", self.victim_names()),
-            ActionKind::Network { settings } => {
+            Action::Crash { .. } => format!("crashed {}", self.victim_names()),
+            Action::Stop { .. } => format!("shut down {}", self.victim_names()),
+            Action::Pause { .. } => format!("paused {}", self.victim_names()),
+            Action::Partition { .. } => self.partition(),
+            Action::Isolate { .. } => format!("cut off {}", self.victim_names()),
+            Action::Network { settings } => {
                 let rates = [
                     ("lose", self.met.network.loss, settings.loss),
                     ("damage", self.met.network.corruption, settings.corruption),
@@ -120,24 +117,28 @@ impl<'a> Attack<'a> {
                 let raised = raised.map(|(verb, _, rate)| format!("{verb} {}", percent(rate)));
                 format!("let the network {} of the messages", raftbank_text::list(raised))
             }
-            ActionKind::Cut { from, to } if self.is_single => {
+            Action::Cut { from, to } if self.is_single => {
                 format!("cut the link from {from} to {to}")
             }
-            ActionKind::Cut { from, to } => format!("cut a link between {from} and {to}"),
-            ActionKind::Edit { server, key, value } => match (key.parse::<ServerKey>(), value) {
-                (Ok(ServerKey::Block(index)), Some(text)) => {
-                    let change =
-                        chain.observed().block(index).and_then(|real| changed_amount(real, text));
-                    let change = change.map(|change| format!(": {change}")).unwrap_or_default();
-                    format!("forged {server}’s {}{change}", block(index))
+            Action::Cut { from, to } => format!("cut a link between {from} and {to}"),
+            Action::Edit { server, ref key, ref value } => {
+                match (key.parse::<ServerKey>(), value) {
+                    (Ok(ServerKey::Block(index)), Some(text)) => {
+                        let change = chain
+                            .observed()
+                            .block(index)
+                            .and_then(|real| changed_amount(real, text));
+                        let change = change.map(|change| format!(": {change}")).unwrap_or_default();
+                        format!("forged {server}’s {}{change}", block(index))
+                    }
+                    _ => format!("edited {server}’s disk"),
                 }
-                _ => format!("edited {server}’s disk"),
-            },
-            ActionKind::Lie { server, .. } => format!("let {server} lie"),
-            ActionKind::Tamper { from, to } => {
+            }
+            Action::Lie { server, .. } => format!("let {server} lie"),
+            Action::Tamper { from, to } => {
                 format!("set the link from {from} to {to} to alter a block")
             }
-            ActionKind::Drop { .. } => "dropped a message".to_owned(),
+            Action::Drop { .. } => "dropped a message".to_owned(),
             _ => "interfered with a message".to_owned(),
         };
         format!("{subject} {predicate}.")
@@ -186,9 +187,9 @@ fn changed_amount(real: &Block, forged: &str) -> Option<String> {
 }
 
 /// Returns the action that a click was for. Forging a block crashes its server first.
-fn main_action(click: &[Stamped]) -> ActionKind<'_> {
-    let mut actions = click.iter().map(|stamped| stamped.action.kind());
-    actions.find(|kind| matches!(kind, ActionKind::Edit { .. })).unwrap_or(click[0].action.kind())
+fn main_action(click: &[Stamped]) -> &Action {
+    let mut actions = click.iter().map(|stamped| &stamped.action);
+    actions.find(|kind| matches!(kind, Action::Edit { .. })).unwrap_or(&click[0].action)
 }
 
 /// Returns the servers that a partition has separated from another server.

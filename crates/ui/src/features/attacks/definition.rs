@@ -9,7 +9,7 @@ use crate::model::standing::{self, Needs};
 use crate::model::tamper::{TamperCommand, Tampering};
 use raftbank_bank::base::{Index, Rule, Rules, ServerId};
 use raftbank_bank::server::Server;
-use raftbank_sim::sim::{Action, ActionKind, Simulation, Trick, World};
+use raftbank_sim::sim::{Action, Simulation, Trick, World};
 use serde::{Deserialize, Serialize};
 
 /// Declares the kinds together with their list, so that none can be left out of it.
@@ -90,7 +90,7 @@ impl Kind {
                 strike: Some(crash),
                 is_over: |world, has_result| has_result && has_caught_up(world),
                 is_shown_by: |fault| {
-                    matches!(fault.action, ActionKind::Crash { .. }) && !fault.is_power_cut
+                    matches!(fault.action, Action::Crash { .. }) && !fault.is_power_cut
                 },
             },
             Self::Partition => Definition {
@@ -100,10 +100,7 @@ impl Kind {
                 strike: Some(partition),
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| {
-                    matches!(
-                        fault.action,
-                        ActionKind::Partition { .. } | ActionKind::Isolate { .. }
-                    )
+                    matches!(fault.action, Action::Partition { .. } | Action::Isolate { .. })
                 },
             },
             Self::Heal => Definition {
@@ -134,7 +131,7 @@ impl Kind {
                 strike: Some(forge),
                 // The server has reacted at once, and the Tamper panel holds the clock.
                 is_over: |_, _| true,
-                is_shown_by: |fault| matches!(fault.action, ActionKind::Edit { .. }),
+                is_shown_by: |fault| matches!(fault.action, Action::Edit { .. }),
             },
             Self::Lie => Definition {
                 offer: |_| "let a server lie".into(),
@@ -144,7 +141,7 @@ impl Kind {
                 bank: Bank::Copy { needs_signatures: true },
                 strike: Some(lie),
                 is_over: |_, has_result| has_result,
-                is_shown_by: |fault| matches!(fault.action, ActionKind::Lie { .. }),
+                is_shown_by: |fault| matches!(fault.action, Action::Lie { .. }),
             },
             Self::RuleOff => Definition {
                 offer: |_| "switch off a rule".into(),

@@ -6,7 +6,7 @@ use crate::model::queries::faults;
 use crate::model::standing::{Loss, Losses, violation_about_money};
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::Property;
-use raftbank_sim::sim::{ActionKind, Simulation};
+use raftbank_sim::sim::{Action, Simulation};
 use std::fmt;
 use std::ops::Range;
 
@@ -46,9 +46,8 @@ impl Harm {
         let is_in_time = |attack: &Range<usize>| {
             violation.is_none_or(|found| actions[attack.start].at <= found.at)
         };
-        let is_lie = |attack: &Range<usize>| {
-            matches!(actions[attack.start].action.kind(), ActionKind::Lie { .. })
-        };
+        let is_lie =
+            |attack: &Range<usize>| matches!(actions[attack.start].action, Action::Lie { .. });
         let is_untolerated = |attack: &Range<usize>| {
             is_in_time(attack) && (is_lie(attack) || faults::edits_a_disk(&actions[attack.clone()]))
         };

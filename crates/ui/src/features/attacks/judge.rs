@@ -9,7 +9,7 @@ use super::harm::Harm;
 use super::{Kind, Outcome, Row, SEQUENCE, Sandbox, Score, lost_reply, result};
 use crate::model::standing::{self, BankChain, Needs};
 use raftbank_bank::base::Map;
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::{BranchId, Branches};
 use std::cell::LazyCell;
 use std::ops::Range;
@@ -226,9 +226,10 @@ impl Evidence<'_> {
     /// Builds the row of the latest heal, if that has ended a fork. It is listed, but is no attack.
     fn heal(&self) -> Option<Row> {
         let world = self.branches.shown().world();
-        let position = world.actions().iter().rposition(|stamped| {
-            matches!(stamped.action.kind(), ActionKind::Heal | ActionKind::Unite)
-        })?;
+        let position = world
+            .actions()
+            .iter()
+            .rposition(|stamped| matches!(stamped.action, Action::Heal | Action::Unite))?;
         if position < self.attacks.first()?.start || self.harm.is_some() {
             return None;
         }

@@ -10,7 +10,7 @@ use crate::model::queries::members;
 use crate::model::standing::{self, Needs};
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::base::{ServerId, Span, Time};
-use raftbank_sim::sim::{Action, ActionKind, Simulation, World};
+use raftbank_sim::sim::{Action, Simulation, World};
 
 /// The most steps of one plan. A server that keeps stopping would otherwise be restarted for ever.
 const STEPS_MAX: u32 = 10;
@@ -64,7 +64,7 @@ impl Plan {
     /// Whether the plan can go on after an action of the visitor. It would undo anything but a
     /// request. The power comes back in any case.
     pub(crate) fn tolerates(&self, action: &Action) -> bool {
-        matches!(action.kind(), ActionKind::Submit { .. }) || matches!(self.stage, Stage::Dark(_))
+        matches!(*action, Action::Submit { .. }) || matches!(self.stage, Stage::Dark(_))
     }
 
     /// Whether dropping the plan would leave a part of the attack undone.

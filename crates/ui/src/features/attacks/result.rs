@@ -15,7 +15,7 @@ use raftbank_bank::base::{AccountId, Index, ServerId, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::Status;
 use raftbank_sim::sim::history::{Branches, LeaderSpan, Loss, MarkKind};
-use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
+use raftbank_sim::sim::{Action, Simulation, Stamped, World};
 use std::ops::Range;
 
 /// Whether every member is present and has the leader's chain, except for one liar. A violated
@@ -53,15 +53,15 @@ pub(super) fn has_committed_since(attack: &Attack, simulation: &Simulation) -> b
 /// Finds what has followed from an attack on a bank that works. Returns `None` while more may follow.
 pub(super) fn find(attack: &Attack, branches: &Branches) -> Option<Finding> {
     let (simulation, world) = (branches.shown(), branches.shown().world());
-    match attack.action {
-        ActionKind::Edit { server, .. } => forgery(attack, server, branches),
-        ActionKind::Lie { server, .. } => lie(server, simulation),
+    match *attack.action {
+        Action::Edit { server, .. } => forgery(attack, server, branches),
+        Action::Lie { server, .. } => lie(server, simulation),
         // While the clock stands still, the fault has had no effect, and may become part of another.
         _ if attack.at == world.now() => None,
         _ if attack.is_power_cut => Some(recovered(attack.at, branches).unwrap_or(Finding::NoLoss)),
-        ActionKind::Delay { message, .. } if world.flight(message).is_some() => None,
+        Action::Delay { message, .. } if world.flight(message).is_some() => None,
         // A leader in a lossy network may look well, and yet get no block through.
-        ActionKind::Network { .. } => {
+        Action::Network { .. } => {
             let is_over = !faults::spoils_more(&attack.met.network, world.channel().settings());
             (is_over || has_committed_since(attack, simulation)).then_some(Finding::NoLoss)
         }
@@ -82,7 +82,7 @@ fn succession(attack: &Attack, branches: &Branches) -> Option<Finding> {
     if end_of_attack(&world.actions()[attack.end..]).is_some_and(|end| replaced_at > end) {
         return None;
     }
-    let is_cut = matches!(attack.action, ActionKind::Partition { .. } | ActionKind::Isolate { .. });
+    let is_cut = matches!(attack.action, Action::Partition { .. } | Action::Isolate { .. });
     if is_cut && has_stranded_block(old, branches) {
         return Some(Finding::Forked { miner: old.leader });
     }
@@ -93,9 +93,9 @@ fn succession(attack: &Attack, branches: &Branches) -> Option<Finding> {
 
 /// Returns the time of the first action that may end a cut or a pause.
 fn end_of_attack(later: &[Stamped]) -> Option<Time> {
-    use ActionKind::{Heal, Partition, Resume, Unite};
+    use Action::{Heal, Partition, Resume, Unite};
     let is_end = |stamped: &&Stamped| {
-        matches!(stamped.action.kind(), Heal | Unite | Partition { .. } | Resume { .. })
+        matches!(stamped.action, Heal | Unite | Partition { .. } | Resume { .. })
     };
     later.iter().find(is_end).map(|stamped| stamped.at)
 }
@@ -125,8 +125,7 @@ fn forgery(attack: &Attack, server: ServerId, branches: &Branches) -> Option<Fin
     let world = branches.shown().world();
     let mut later = world.actions().iter().enumerate().skip(attack.end);
     let restart = later.find(|(_, stamped)| {
-        stamped.action.kind() == ActionKind::Restart { server }
-            || stamped.action.repaired() == Some(server)
+        stamped.action == Action::Restart { server } || stamped.action.repaired() == Some(server)
     });
     let Some((position, restart)) = restart else {
         return world.server(server).map(|_| Finding::NoLoss);

@@ -4,7 +4,7 @@
 use super::rival_name;
 use raftbank_bank::base::Time;
 use raftbank_nakamoto::Comparison;
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 use raftbank_sim::sim::Simulation;
 use raftbank_text::{count, list};
 
@@ -16,7 +16,7 @@ pub(super) fn caveats(comparison: &Comparison, run: &Simulation, at: Time) -> Ve
     });
     let mut kinds: Vec<&str> = Vec::new();
     for skipped in comparison.skipped().iter().take_while(|skipped| skipped.at <= at) {
-        let kind = kind_of(skipped.action.kind());
+        let kind = kind_of(&skipped.action);
         if !kinds.contains(&kind) {
             kinds.push(kind);
         }
@@ -33,8 +33,8 @@ pub(super) fn caveats(comparison: &Comparison, run: &Simulation, at: Time) -> Ve
 }
 
 /// Names a kind of action that only Raft has.
-fn kind_of(action: ActionKind<'_>) -> &'static str {
-    use ActionKind::*;
+fn kind_of(action: &Action) -> &'static str {
+    use Action::*;
     match action {
         Edit { .. } | Tamper { .. } => "tampering",
         Repair { .. } | RepairStep { .. } | CancelRepair { .. } => "repairs",

@@ -7,7 +7,7 @@ use crate::model::queries::{is_paid_in, leader, running};
 use crate::testing::{history_of, play, run_ms};
 use raftbank_bank::base::Index;
 use raftbank_sim::sim::history::Branches;
-use raftbank_sim::sim::{ActionKind, Simulation, World};
+use raftbank_sim::sim::{Action, Simulation, World};
 
 pub(super) fn check(simulation: &Simulation, page: &Page) -> Checked {
     alarm(simulation)?;
@@ -21,8 +21,7 @@ fn alarm(simulation: &Simulation) -> Checked {
     let blame =
         violation::alarm(simulation, found, &Default::default()).explanation.unwrap_or_default();
     for stamped in simulation.world().actions().iter().filter(|stamped| stamped.at <= found.at) {
-        if let ActionKind::Lie { server, trick: Some(_) } | ActionKind::Edit { server, .. } =
-            stamped.action.kind()
+        if let Action::Lie { server, trick: Some(_) } | Action::Edit { server, .. } = stamped.action
         {
             require!(blame.contains(&server.to_string()), "alarm without {server}: {blame}");
         }

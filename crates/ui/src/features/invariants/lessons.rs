@@ -20,7 +20,7 @@ use raftbank_bank::base::{Endpoint, Set};
 use raftbank_nakamoto::{Comparison, Settings};
 use raftbank_scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank_scenario::{LessonStep, Moment, Scenario, View, prepare_lesson_exactly, prose};
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 use std::rc::Rc;
 
 /// The width of Compare and the race on a phone, where the most is left out.
@@ -64,15 +64,15 @@ impl Evidence {
         for (moment, part) in [(shown.step.from, 0.0), (shown.step.stop, 1.0)] {
             let bank = replay(shown, moment);
             evidence.read_run(&bank);
-            match shown.view {
+            match shown.step.view {
                 Some(View::Compare) => evidence.read_compare(&bank),
-                Some(View::Race) => evidence.read_race(&bank, shown, part),
+                Some(View::Race(_)) => evidence.read_race(&bank, shown, part),
                 view => evidence.read_page(&bank, view, is_about_raft)?,
             }
         }
         for stamped in &shown.playback.run.actions {
-            if let ActionKind::Submit { operation: Operation::Transfer { amount, .. }, .. } =
-                stamped.action.kind()
+            if let Action::Submit { operation: Operation::Transfer { amount, .. }, .. } =
+                stamped.action
             {
                 evidence.numbers.insert(amount);
             }
@@ -103,8 +103,8 @@ impl Evidence {
         record.catch_up(bank.shown().trace());
         // The record takes Raft's invariants for granted, and some lessons violate them on purpose.
         let world = bank.shown().world();
-        let mut kinds = world.actions().iter().map(|stamped| stamped.action.kind());
-        let has_liar = kinds.any(|kind| matches!(kind, ActionKind::Lie { .. }));
+        let mut kinds = world.actions().iter().map(|stamped| &stamped.action);
+        let has_liar = kinds.any(|kind| matches!(kind, Action::Lie { .. }));
         if bank.shown().checkers().is_clean() && !has_liar {
             checks::all(bank.shown(), &record, &page)?;
         }
@@ -163,7 +163,8 @@ impl Evidence {
         let race = RaceView::of(&watch, PHONE);
         self.read_grid(&race.grid);
         self.endpoints.extend(named(&race.waiting));
-        self.percents.insert(format!("{:.0}%", 100.0 * step.race.unwrap().share()));
+        let Some(View::Race(settings)) = step.step.view else { panic!("the step shows no race") };
+        self.percents.insert(format!("{:.0}%", 100.0 * settings.share()));
         for (confirmations, chance) in race.chances {
             self.numbers.insert(confirmations.into());
             self.percents.extend([0, 1].map(|digits| format!("{:.digits$}%", 100.0 * chance)));
@@ -244,7 +245,7 @@ fn faults(entry: &'static Entry, text: &str) -> Vec<String> {
             [Some(&step.sentence), step.caption.as_ref(), question.map(|question| &question.text)];
         let result = Evidence::of(&shown, is_about_raft).and_then(|evidence| {
             let mut texts = texts.into_iter().flatten();
-            texts.try_for_each(|text| evidence.check(&prose::plain(text), shown.view, derived))
+            texts.try_for_each(|text| evidence.check(&prose::plain(text), shown.step.view, derived))
         });
         Some(format!("{}, step {number}: {}", entry.name, result.err()?))
     });

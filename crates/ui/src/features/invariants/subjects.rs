@@ -27,7 +27,8 @@ struct Reading {
 fn readings(entry: &'static Entry, text: &str) -> Vec<Reading> {
     let lesson = Rc::new(prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap());
     let steps = lesson.steps().enumerate();
-    let steps = steps.filter(|(_, shown)| !matches!(shown.view, Some(View::Compare | View::Race)));
+    let steps =
+        steps.filter(|(_, shown)| !matches!(shown.step.view, Some(View::Compare | View::Race(_))));
     let readings = steps.map(|(index, shown)| {
         let player = LessonPlayer::new(lesson.clone(), Source::Course(entry), index);
         let lit = shown.step.spotlight.clone();
@@ -37,7 +38,7 @@ fn readings(entry: &'static Entry, text: &str) -> Vec<Reading> {
             PageContext { serial_numbers: serial_numbers(&player), ..PageContext::default() };
         let bank = replay(&shown, shown.step.from);
         let page = Page::in_lesson(&bank, &emphasis, context);
-        Reading { sentence: prose::plain(&shown.step.sentence), view: shown.view, bank, page }
+        Reading { sentence: prose::plain(&shown.step.sentence), view: shown.step.view, bank, page }
     });
     readings.collect()
 }

@@ -6,7 +6,7 @@
 
 use crate::model::queries::action_text::describe;
 use raftbank_bank::base::{Endpoint, Time};
-use raftbank_sim::sim::{Action, ActionKind, Stamped};
+use raftbank_sim::sim::{Action, Stamped};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Move {
@@ -37,8 +37,8 @@ pub(crate) fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
 /// Recognizes one server's links being restored by a single click: Rejoin, or a drag into a group.
 /// Returns the number of actions and their description.
 fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
-    let restored_link = |action: &&Action| match action.kind() {
-        ActionKind::Mend { from, to } => Some((from, to)),
+    let restored_link = |action: &&Action| match **action {
+        Action::Mend { from, to } => Some((from, to)),
         _ => None,
     };
     let links_of = |own: Endpoint| {
@@ -52,7 +52,7 @@ fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
         [one, other].map(links_of).into_iter().max_by_key(|(_, links)| links.len())?;
     // A drag restores the server's links and then regroups the servers, which names the move.
     if let Some(regroup) = actions.get(links.len())
-        && matches!(regroup.kind(), ActionKind::Unite | ActionKind::Partition { .. })
+        && matches!(*regroup, Action::Unite | Action::Partition { .. })
     {
         return Some((links.len() + 1, describe(regroup)));
     }
@@ -68,8 +68,8 @@ fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
 
 /// Recognizes the same change to both directions of a link.
 fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
-    use ActionKind::{Cut, Link, Mend};
-    let change = |action: &Action| match action.kind() {
+    use Action::{Cut, Link, Mend};
+    let change = |action: &Action| match *action {
         Cut { from, to } => Some((from, to, "is cut")),
         Mend { from, to } => Some((from, to, "is restored")),
         Link { from, to, .. } => Some((from, to, "changes")),

@@ -276,7 +276,7 @@ impl LessonPlayer {
 
     /// Returns the view that this step shows.
     pub(crate) fn step_view(&self) -> Option<View> {
-        self.shown_step()?.view
+        self.shown_step()?.step.view
     }
 
     /// Returns the step, unless the reader has left it to experiment.

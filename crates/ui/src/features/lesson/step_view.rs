@@ -7,7 +7,7 @@ use super::player::LessonPlayer;
 use crate::features::diagram::SerialNumbers;
 use crate::model::workspace::{OpenViews, Tab};
 use crate::platform::screen_size::ScreenSize;
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 
 /// Decides where the diagram shows serial numbers. Requests have theirs throughout a lesson about
 /// them. The servers' sessions wait for a sentence on them, so that they give away no answer.
@@ -39,8 +39,7 @@ pub(crate) fn names_mining(player: &LessonPlayer) -> bool {
 pub(crate) fn workspace_view(player: &LessonPlayer, size: ScreenSize) -> Option<Tab> {
     let view = player.view()?;
     let mut actions = player.playback().run.actions.iter();
-    let has_members =
-        actions.any(|stamped| matches!(stamped.action.kind(), ActionKind::Members { .. }));
+    let has_members = actions.any(|stamped| matches!(stamped.action, Action::Members { .. }));
     let names_variable = step_names(player, &["nextIndex", "matchIndex", "commitIndex"]);
     let diagram_suffices =
         view == Tab::Ledger && player.is_about_raft() && !has_members && !names_variable;

@@ -19,7 +19,7 @@ use crate::text::decimal::{tenths, whole};
 use raftbank_bank::base::quote;
 use raftbank_input::Fragment;
 use raftbank_nakamoto::RaceSettings;
-use raftbank_scenario::LessonStep;
+use raftbank_scenario::{LessonStep, View};
 use std::ops::RangeInclusive;
 
 /// The ranges of the two sliders.
@@ -52,7 +52,7 @@ impl Default for RaceOptions {
 impl RaceOptions {
     /// Returns the options of a lesson's step, if it shows the race.
     pub(crate) fn of_step(step: &LessonStep) -> Option<Self> {
-        let race = step.race?;
+        let Some(View::Race(race)) = step.step.view else { return None };
         Some(Self {
             percent: (100.0 * race.share()).round() as u32,
             confirmations: race.confirmations(),

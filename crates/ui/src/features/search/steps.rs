@@ -9,7 +9,7 @@ use crate::model::rerun::Skipped;
 use crate::text::prose::block;
 use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::{History, MarkKind};
-use raftbank_sim::sim::{ActionKind, Stamped};
+use raftbank_sim::sim::{Action, Stamped};
 use raftbank_sim::trace::MessageId;
 use raftbank_text::capitalize;
 
@@ -51,12 +51,12 @@ pub(crate) fn steps(
 
 /// Describes the details of an action that only the run's history knows.
 fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<String> {
-    match action.kind() {
-        ActionKind::Crash { server }
-        | ActionKind::Isolate { server }
-        | ActionKind::Pause { server }
-        | ActionKind::Stop { server }
-        | ActionKind::FillDisk { server } => {
+    match *action {
+        Action::Crash { server }
+        | Action::Isolate { server }
+        | Action::Pause { server }
+        | Action::Stop { server }
+        | Action::FillDisk { server } => {
             let mut leaders =
                 history.leader_spans().iter().filter(|period| period.leader == server);
             let leads = leaders.any(|period| {
@@ -64,9 +64,9 @@ fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<St
             });
             leads.then(|| "It was leading.".to_owned())
         }
-        ActionKind::Drop { message }
-        | ActionKind::Duplicate { message }
-        | ActionKind::Delay { message, .. } => Some(format!("{}.", name(history, message)?)),
+        Action::Drop { message }
+        | Action::Duplicate { message }
+        | Action::Delay { message, .. } => Some(format!("{}.", name(history, message)?)),
         _ => None,
     }
 }

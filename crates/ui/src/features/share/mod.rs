@@ -25,7 +25,7 @@ use crate::text::markup::escaped;
 use crate::text::time::format_time;
 use lesson::LessonShare;
 use raftbank_bank::base::{Rules, Span, Time};
-use raftbank_sim::action::ActionKind;
+use raftbank_sim::action::Action;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::run::link::{LONGEST, SHORT};
 use raftbank_sim::sim::{Run, Simulation, Stamped};
@@ -222,9 +222,9 @@ impl Share {
 fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
     let tip = branches.viewed().history().tip().world();
     let fault = tip.actions().iter().rev().find_map(|done: &Stamped| {
-        let name = match done.action.kind() {
-            ActionKind::Crash { .. } => "At the crash",
-            ActionKind::Isolate { .. } | ActionKind::Partition { .. } | ActionKind::Cut { .. } => {
+        let name = match done.action {
+            Action::Crash { .. } => "At the crash",
+            Action::Isolate { .. } | Action::Partition { .. } | Action::Cut { .. } => {
                 "At the partition"
             }
             _ => return None,

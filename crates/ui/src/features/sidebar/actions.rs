@@ -14,7 +14,7 @@ use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
 use raftbank_bank::base::ClientId;
 use raftbank_bank::channel::Settings;
-use raftbank_sim::sim::{Action, ActionKind, Chaos, LoadRate, Simulation, World};
+use raftbank_sim::sim::{Action, Chaos, LoadRate, Simulation, World};
 use raftbank_sim::trace::{Event, EventKind, Trace};
 use raftbank_view::Status;
 
@@ -63,10 +63,10 @@ fn button(
 
 /// Whether random faults are on, and made the latest cut.
 fn is_cut_at_random(world: &World, trace: &Trace) -> bool {
-    use ActionKind::{Cut, Isolate, Partition};
+    use Action::{Cut, Isolate, Partition};
     let cuts = |event: &&Event| {
         let EventKind::Acted(action) = &event.what else { return false };
-        matches!(action.kind(), Partition { .. } | Isolate { .. } | Cut { .. })
+        matches!(**action, Partition { .. } | Isolate { .. } | Cut { .. })
     };
     let latest_cut = || trace.iter().rev().find(cuts);
     // An action of the user has no cause in the trace, and a random fault has one.

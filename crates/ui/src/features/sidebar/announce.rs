@@ -5,7 +5,7 @@ use super::violation;
 use crate::features::clients::Line;
 use raftbank_bank::client::{self, RequestState};
 use raftbank_bank::server::Fact;
-use raftbank_sim::sim::{ActionKind, Simulation, World};
+use raftbank_sim::sim::{Action, Simulation, World};
 use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 use raftbank_text::{count, plural};
 
@@ -51,7 +51,7 @@ fn is_users(world: &World, state: &RequestState) -> bool {
     let actions = world.actions();
     let later = &actions[actions.partition_point(|stamped| stamped.at < state.submitted_at)..];
     later.iter().take_while(|stamped| stamped.at == state.submitted_at).any(|stamped| {
-        matches!(stamped.action.kind(), ActionKind::Submit { client, operation, .. }
+        matches!(stamped.action, Action::Submit { client, operation, .. }
             if client == state.request.id.client && operation == state.request.operation)
     })
 }

@@ -87,7 +87,7 @@ pub fn footer(banners: &[Banner]) -> Option<Footer> {
         Banner::Damaged { server, can_repair } => {
             let text = format!("The disk of {server} is damaged, so it doesn’t start.");
             Some(if *can_repair {
-                (text, REPAIR, Command::Act(Action::repair(*server)))
+                (text, REPAIR, Command::Act(Action::Repair { server: *server }))
             } else {
                 (text, "Show it", Command::Select(Some(Selection::Server(*server))))
             })

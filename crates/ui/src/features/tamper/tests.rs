@@ -168,7 +168,7 @@ fn a_written_edit_is_refused_and_repaired() {
     all += &text(&bank, &mut edit);
     assert_eq!(rows(&bank, &edit), 2, "the Chain view shows the forged disk");
     assert!(edit.holds_clock(bank.shown().world()));
-    bank.act(Action::repair(edit.server));
+    bank.act(Action::Repair { server: edit.server });
     assert!(!edit.holds_clock(bank.shown().world()), "the repair needs time");
     all += &text(&bank, &mut edit);
     advance(&mut bank, 3_000);
@@ -196,7 +196,7 @@ fn a_repair_that_needs_an_election_lets_the_clock_run() {
     assert!(edit.holds_clock(bank.shown().world()));
     write(&mut bank, &mut edit);
     act(&mut bank, "restart S1");
-    bank.act(Action::repair(edit.server));
+    bank.act(Action::Repair { server: edit.server });
     assert!(!edit.holds_clock(bank.shown().world()));
     let waiting = panel(&bank, &mut edit);
     assert_eq!(waiting.defences, []);

@@ -20,7 +20,7 @@ use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule};
 use raftbank_bank::client::Status;
 use raftbank_sim::sim::history::{BranchId, Branches};
-use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
+use raftbank_sim::sim::{Action, Simulation, Stamped, World};
 use raftbank_why::{self as why, BlockFate, Claim, Milestone, Question, RequestProgress, Stage};
 use std::rc::Rc;
 
@@ -105,7 +105,7 @@ impl Tracker {
     fn without_request(simulation: &Simulation) -> Self {
         let world = simulation.world();
         let makes_requests = |stamped: &Stamped| {
-            matches!(stamped.action.kind(), ActionKind::Submit { .. } | ActionKind::Load { .. })
+            matches!(stamped.action, Action::Submit { .. } | Action::Load { .. })
         };
         // The payments of a load pass too quickly to be followed.
         if world.load().is_on() || world.actions().iter().any(makes_requests) {
@@ -266,8 +266,8 @@ impl Follower {
     /// Returns the request that the user has pressed or made last.
     fn wanted(&self, world: &World) -> Option<RequestId> {
         let mut actions = world.actions().iter().enumerate().rev();
-        let submitted = actions.find_map(|(position, stamped)| match stamped.action.kind() {
-            ActionKind::Submit { client, operation, .. } => {
+        let submitted = actions.find_map(|(position, stamped)| match stamped.action {
+            Action::Submit { client, operation, .. } => {
                 Some((position, stamped.at, client, operation))
             }
             _ => None,

@@ -48,7 +48,7 @@ pub struct Remedy {
 pub(crate) fn remedy(world: &World, server: ServerId) -> Option<Remedy> {
     let node = world.node(server)?;
     let (verb, how, action) = if needs_repair(world, server) {
-        ("Repair", "from the other servers’ copies", Action::repair(server))
+        ("Repair", "from the other servers’ copies", Action::Repair { server })
     } else if node.is_paused() {
         ("Resume", "where it stopped", Action::Resume { server })
     } else if node.server().is_none()

@@ -8,7 +8,7 @@ use super::running;
 use raftbank_bank::audit::{Excerpt, audit};
 use raftbank_bank::base::ServerId;
 use raftbank_bank::server::Server;
-use raftbank_sim::sim::{ActionKind, Stamped, Trick, World};
+use raftbank_sim::sim::{Action, Stamped, Trick, World};
 use raftbank_text::{list_or_nobody, plural};
 use serde::{Deserialize, Serialize};
 
@@ -43,9 +43,9 @@ impl Breaches {
     /// Adds the lies and the edits among these actions.
     pub(crate) fn add_actions<'a>(&mut self, actions: impl IntoIterator<Item = &'a Stamped>) {
         for stamped in actions {
-            match stamped.action.kind() {
-                ActionKind::Lie { server, trick: Some(trick) } => self.add(Kind::of(trick), server),
-                ActionKind::Edit { server, .. } => self.add(Kind::Edit, server),
+            match stamped.action {
+                Action::Lie { server, trick: Some(trick) } => self.add(Kind::of(trick), server),
+                Action::Edit { server, .. } => self.add(Kind::Edit, server),
                 _ => {}
             }
         }

@@ -12,7 +12,7 @@ use crate::model::standing::BankChain;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::Settings;
 use raftbank_bank::disk::layout::ServerKey;
-use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
+use raftbank_sim::sim::{Action, Simulation, Stamped, World};
 use std::ops::Range;
 
 /// The part of the cluster that a fault hits.
@@ -53,13 +53,13 @@ pub(crate) fn spoils_more(before: &Settings, after: &Settings) -> bool {
 
 /// Whether any of the actions edits a disk.
 pub(crate) fn edits_a_disk(actions: &[Stamped]) -> bool {
-    actions.iter().any(|stamped| matches!(stamped.action.kind(), ActionKind::Edit { .. }))
+    actions.iter().any(|stamped| matches!(stamped.action, Action::Edit { .. }))
 }
 
 /// Whether a click's first edit writes the committed block, as undoing a forgery does.
 fn restores_a_disk(click: &[Stamped], chain: BankChain) -> bool {
-    let first_edit = click.iter().find_map(|stamped| match stamped.action.kind() {
-        ActionKind::Edit { key, value, .. } => Some((key.parse::<ServerKey>().ok(), value)),
+    let first_edit = click.iter().find_map(|stamped| match stamped.action {
+        Action::Edit { ref key, ref value, .. } => Some((key.parse::<ServerKey>().ok(), value)),
         _ => None,
     });
     let Some((Some(ServerKey::Block(index)), Some(text))) = first_edit else { return false };
@@ -68,9 +68,9 @@ fn restores_a_disk(click: &[Stamped], chain: BankChain) -> bool {
 
 /// Returns the target of the action at this position, if that is a fault.
 fn target(world: &World, position: usize) -> Option<Target> {
-    use ActionKind::*;
+    use Action::*;
     let met = world.circumstances(position)?;
-    match world.actions()[position].action.kind() {
+    match world.actions()[position].action {
         Crash { server } | Edit { server, .. } => Some(Target::Server(server)),
         Cut { from, to } => Some(Target::Link(from.min(to), from.max(to))),
         Partition { .. } if met.severed.len() >= met.restored.max(1) => Some(Target::Other),

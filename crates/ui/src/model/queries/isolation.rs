@@ -2,7 +2,7 @@
 
 use raftbank_bank::base::{Endpoint, ServerId, Set};
 use raftbank_bank::channel::Groups;
-use raftbank_sim::sim::{Action, ActionKind, World};
+use raftbank_sim::sim::{Action, World};
 
 /// Returns the actions that reconnect a server. Other isolated servers stay isolated, unless there
 /// is no other server to join.
@@ -49,10 +49,10 @@ fn peers(world: &World, id: ServerId) -> Vec<Endpoint> {
 /// Whether a server was isolated, and none of its links has been restored since.
 fn was_isolated(world: &World, id: ServerId) -> bool {
     let own = Endpoint::Server(id);
-    let last = world.actions().iter().rev().find_map(|stamped| match stamped.action.kind() {
-        ActionKind::Isolate { server } if server == id => Some(true),
-        ActionKind::Mend { from, to } if from == own || to == own => Some(false),
-        ActionKind::Heal => Some(false),
+    let last = world.actions().iter().rev().find_map(|stamped| match stamped.action {
+        Action::Isolate { server } if server == id => Some(true),
+        Action::Mend { from, to } if from == own || to == own => Some(false),
+        Action::Heal => Some(false),
         _ => None,
     });
     last == Some(true)

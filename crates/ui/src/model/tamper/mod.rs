@@ -331,7 +331,7 @@ impl Tampering {
             let key = ServerKey::Block(block.height()).to_string();
             let before = disk.and_then(|disk| disk.read(&key).ok().flatten());
             let before = before.map(|text| text.to_string());
-            let write = |value| Action::edit(server, &key, value);
+            let write = |value| Action::Edit { server, key: key.clone(), value };
             (write(Some(block.text().to_string())), write(before))
         };
         self.changed().iter().map(write).unzip()

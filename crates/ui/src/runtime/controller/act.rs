@@ -7,8 +7,8 @@ use crate::features::inspector::rejoin;
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::branch_name;
 use raftbank_bank::base::ServerId;
+use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::BranchError;
-use raftbank_sim::sim::{Action, ActionKind};
 
 /// A reason why the user's action was not applied.
 #[derive(Debug, thiserror::Error)]
@@ -39,7 +39,7 @@ impl Controller {
             return Err(ActionError::Stale);
         }
         // A bank with payments in it is worth protecting from eviction.
-        if matches!(action.kind(), ActionKind::Submit { .. } | ActionKind::Load { .. })
+        if matches!(action, Action::Submit { .. } | Action::Load { .. })
             && self.session.status().is_saved()
         {
             self.effects.push_back(Effect::RequestPersistence);

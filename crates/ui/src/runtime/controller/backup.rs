@@ -6,7 +6,7 @@ use super::Controller;
 use crate::features::sidebar::{Notice, backup};
 use crate::model::command::Command;
 use crate::model::tamper::TamperCommand;
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 
 /// The state of the commands that Raft does not tolerate.
 #[derive(Default)]
@@ -73,10 +73,8 @@ impl Controller {
                 self.screen.state.tampering.as_ref().is_some_and(|edit| !edit.is_written())
             }
             Command::Act(action) => {
-                matches!(
-                    action.kind(),
-                    ActionKind::Edit { .. } | ActionKind::Lie { trick: Some(_), .. }
-                ) && self.simulation().world().check(action).is_ok()
+                matches!(*action, Action::Edit { .. } | Action::Lie { trick: Some(_), .. })
+                    && self.simulation().world().check(action).is_ok()
             }
             _ => false,
         }

@@ -219,7 +219,7 @@ impl Controller {
 
     /// Returns whether Compare or a lesson's race takes the diagram's place.
     pub(crate) fn is_diagram_replaced(&self) -> bool {
-        let is_racing = self.step_view() == Some(View::Race) && !self.is_covered();
+        let is_racing = matches!(self.step_view(), Some(View::Race(_))) && !self.is_covered();
         self.is_comparing() || is_racing
     }
 

@@ -3,7 +3,7 @@
 use super::Controller;
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{self, Verb};
-use raftbank_sim::sim::{Action, ActionKind};
+use raftbank_sim::sim::Action;
 
 impl Controller {
     /// Applies an action that the visitor has pressed, and brings its result into view.
@@ -18,7 +18,7 @@ impl Controller {
     /// Closes what would hide an action's result. An inspector of the action's own subject shows
     /// that result, and stays. So does everything for the actions that only it or a panel offers.
     fn make_room_for(&mut self, action: &Action) {
-        use ActionKind::{Crash, Heal, Isolate, Partition, Restart, Submit};
+        use Action::{Crash, Heal, Isolate, Partition, Restart, Submit};
         let selection = self.screen.state.look.selection;
         // *Cut off* and *Rejoin* change the partition, and yet are about one server.
         let offered = if let Some(Selection::Server(server)) = selection {
@@ -28,7 +28,7 @@ impl Controller {
         };
         let own_move =
             server_actions::isolation(&offered).filter(|own| own.actions.contains(action));
-        let is_inspected = match action.kind() {
+        let is_inspected = match *action {
             Crash { server } | Restart { server } | Isolate { server } => {
                 selection == Some(Selection::Server(server))
             }
@@ -40,9 +40,8 @@ impl Controller {
         self.clear_sidebar();
         if is_inspected {
             self.screen.state.look.selection = selection;
-            self.screen.has_attacked_selection =
-                matches!(action.kind(), Crash { .. } | Isolate { .. })
-                    || own_move.is_some_and(|own| own.verb == Verb::CutOff);
+            self.screen.has_attacked_selection = matches!(*action, Crash { .. } | Isolate { .. })
+                || own_move.is_some_and(|own| own.verb == Verb::CutOff);
         }
     }
 

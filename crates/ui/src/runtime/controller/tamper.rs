@@ -39,7 +39,7 @@ impl Controller {
             TamperCommand::Mine => self.mine_again(&mut edit, usize::MAX),
             TamperCommand::Write => self.write_tampered(&mut edit),
             TamperCommand::Restart => self.act(Action::Restart { server }),
-            TamperCommand::Repair => self.act(Action::repair(server)),
+            TamperCommand::Repair => self.act(Action::Repair { server }),
             TamperCommand::Undo => {
                 self.restore_disk(&edit);
                 let again = Tampering::begin(self.simulation().world(), server, index);

@@ -13,7 +13,7 @@ use crate::model::queries::running;
 use raftbank_bank::base::{Identity, Rules};
 use raftbank_bank::disk::{DiskError, MemoryDisk};
 use raftbank_sim::sim::history::{BranchError, BranchId};
-use raftbank_sim::sim::{Action, ActionKind, Config, Mirror, Run, RunError, World};
+use raftbank_sim::sim::{Action, Config, Mirror, Run, RunError, World};
 
 /// A request to change which run is shown, or what is stored.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,8 +118,7 @@ impl Session {
 
     /// Applies the user's action at the moment that is shown.
     pub(crate) fn act(&mut self, action: Action) -> Result<Acted, BranchError> {
-        let changes_settings =
-            matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. });
+        let changes_settings = matches!(action, Action::Load { .. } | Action::Chaos { .. });
         // Undo of a repair returns to the moment before it.
         let unrepaired = action.repaired().map(|_| Box::new(self.run.branches.shown().clone()));
         let run = &mut self.run;

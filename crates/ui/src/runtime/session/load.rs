@@ -14,7 +14,7 @@ use raftbank_bank::base::verdict::Verdict;
 use raftbank_bank::base::{Rules, Time};
 use raftbank_sim::sim::history::{History, HistoryReplay};
 use raftbank_sim::sim::run::{Finding, Stamp};
-use raftbank_sim::sim::{ActionKind, Replay, Run, RunError, Simulation, Stamped};
+use raftbank_sim::sim::{Action, Replay, Run, RunError, Simulation, Stamped};
 use raftbank_text::count;
 
 /// The number of turns (simulation steps and actions) in one call of [`Load::advance`].
@@ -215,8 +215,7 @@ fn lead_up(end: &Simulation, failed_at: Time) -> Option<usize> {
     let mut faults = faults::list(end, 0);
     faults.retain(|fault| fault.start < before.len());
     let mut earlier = before[..faults.last().map_or(before.len(), |fault| fault.start)].iter();
-    let request =
-        earlier.rposition(|stamped| matches!(stamped.action.kind(), ActionKind::Submit { .. }));
+    let request = earlier.rposition(|stamped| matches!(stamped.action, Action::Submit { .. }));
     (!before.is_empty()).then_some(request.unwrap_or(0))
 }
 

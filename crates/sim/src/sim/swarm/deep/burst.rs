@@ -243,7 +243,7 @@ impl Swarm {
     /// Sets a disk's speed. Even with the slowest, a leader stays in office, so an ending keeps it.
     pub(super) fn draw_disk_speed(&mut self, server: ServerId) {
         let sync = Span::ms(pick(&mut self.rng, &[1, 10, 30, 100]));
-        self.act(Action::disk_sync(server, sync));
+        self.act(Action::DiskSync { server, sync });
     }
 
     /// Runs until a milestone triggers the next burst, or for a random time. `chances` has the

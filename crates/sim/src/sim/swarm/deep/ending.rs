@@ -8,7 +8,7 @@
 use super::super::{FailureReason, Swarm, SwarmRun};
 use super::burst::toggle_voter;
 use super::pick;
-use crate::sim::{Action, ActionKind, Stamped, World, fault};
+use crate::sim::{Action, Stamped, World, fault};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::{CERTAIN, happens};
 use raftbank_bank::base::{Endpoint, Membership, ServerId, Set, Span};
@@ -61,7 +61,7 @@ impl Ending {
 
     pub(super) fn check(self, driver: &mut SwarmRun) -> Result<(), FailureReason> {
         // Only the swarm's own ending repairs disks, and knows when damage excuses a stall.
-        let is_edit = |stamped: &Stamped| matches!(stamped.action.kind(), ActionKind::Edit { .. });
+        let is_edit = |stamped: &Stamped| matches!(stamped.action, Action::Edit { .. });
         if self.heals_all || driver.world().actions().iter().any(is_edit) {
             driver.audit()?;
             return driver.heal_and_check_liveness();

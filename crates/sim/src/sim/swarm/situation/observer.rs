@@ -7,7 +7,7 @@
 
 use super::Situation::{self, *};
 use super::server_state::ServerState;
-use crate::action::ActionKind;
+use crate::action::Action;
 use crate::sim::World;
 use crate::trace::{DiskRecord, Envelope, Event, EventKind};
 use raftbank_bank::bank::{Operation, Reply, RequestId, Verdict};
@@ -80,7 +80,7 @@ impl Observer {
                     self.mark(UncommittedPaymentWithoutRecord, is_uncommitted);
                 }
             }
-            EventKind::Acted(action) => self.observe_action(action.kind(), event.cause.is_some()),
+            EventKind::Acted(action) => self.observe_action(action, event.cause.is_some()),
             EventKind::Sent(envelope) => self.observe_sent(envelope),
             EventKind::Duplicated(envelope) => self.last_sent = Some(envelope.message),
             EventKind::Arrived(envelope) => self.observe_arrival(envelope),
@@ -194,12 +194,12 @@ impl Observer {
     }
 
     /// Looks at an action. One with a cause comes from a retry, a repair, load or chaos.
-    fn observe_action(&mut self, action: ActionKind<'_>, has_cause: bool) {
-        match action {
-            ActionKind::Members { membership } if !has_cause => {
+    fn observe_action(&mut self, action: &Action, has_cause: bool) {
+        match *action {
+            Action::Members { ref membership } if !has_cause => {
                 self.requested = Some((membership.clone(), self.leader_term));
             }
-            ActionKind::RepairStep { server, order } => {
+            Action::RepairStep { server, order } => {
                 let step = order.map(|order| order.step).filter(|step| *step != Step::Cancelled);
                 match step {
                     Some(_) => self.under_repair.insert(server),
@@ -210,7 +210,7 @@ impl Observer {
                     self.server(server).acknowledged = Index::ZERO;
                 }
             }
-            ActionKind::Lie { server, trick: Some(_) } => {
+            Action::Lie { server, trick: Some(_) } => {
                 self.mark(LeaderLies, self.servers[&server].leadership.is_some());
             }
             _ => {}

@@ -12,7 +12,7 @@ use raftbank_bank::base::{AccountId, ClientId, Index, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
-use raftbank_sim::sim::{ActionKind, Simulation, World};
+use raftbank_sim::sim::{Action, Simulation, World};
 
 /// Everything that the guide reads.
 pub(crate) struct Scene<'a> {
@@ -124,7 +124,7 @@ impl Stake {
     /// Finds the last payment among the actions since the press.
     pub(super) fn of(world: &World, actions_before: usize) -> Option<Self> {
         world.actions()[actions_before..].iter().rev().find_map(|stamped| {
-            let ActionKind::Submit { client, operation, via } = stamped.action.kind() else {
+            let Action::Submit { client, operation, via } = stamped.action else {
                 return None;
             };
             let Operation::Transfer { to, amount } = operation else { return None };
@@ -150,9 +150,7 @@ impl Stake {
 
 fn preparation(world: &World, actions_before: usize) -> Moment {
     match &world.actions()[actions_before..] {
-        [only] if let ActionKind::Restart { server } = only.action.kind() => {
-            Moment::Restart(server)
-        }
+        [only] if let Action::Restart { server } = only.action => Moment::Restart(server),
         _ => Moment::Settling,
     }
 }
@@ -239,10 +237,8 @@ fn forgery(edit: &Tampering) -> Moment {
 
 fn lost_reply(world: &World, remembers: bool) -> Option<Moment> {
     let payer = world.clients().next()?.id();
-    let is_dropped = matches!(
-        world.actions().last().map(|last| last.action.kind()),
-        Some(ActionKind::Drop { .. })
-    );
+    let is_dropped =
+        matches!(world.actions().last().map(|last| &last.action), Some(Action::Drop { .. }));
     match Stake::of(world, 0).filter(|_| is_dropped) {
         None => Some(Moment::FreshBank { payer, remembers }),
         Some(stake) if stake.status != Status::Pending => None,

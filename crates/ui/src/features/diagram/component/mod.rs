@@ -23,7 +23,7 @@ use crate::widgets::press::{on, press};
 use cards::ClientCard;
 use menu::Menu;
 use raftbank_bank::base::{Index, ServerId};
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use std::rc::Rc;
 use std::str::FromStr;
 use wasm_bindgen::prelude::*;
@@ -169,7 +169,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             <>{ for controls.remedies.iter().map(|(remedy, place)| html! {
                 <button type="button" key={remedy.server.number()} class="button again" ~style={position(place)} title={remedy.about.clone()}
                     aria-label={format!("{} {}", remedy.verb, remedy.server)} onclick={press(send, Command::Act(remedy.action.clone()))}>
-                    if controls.names_remedies && matches!(remedy.action.kind(), ActionKind::Restart { .. }) {
+                    if controls.names_remedies && matches!(remedy.action, Action::Restart { .. }) {
                         { Icon::Restart.view() }{ remedy.server.to_string() }
                     } else {
                         { remedy.verb }

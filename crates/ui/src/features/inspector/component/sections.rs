@@ -14,7 +14,7 @@ use crate::widgets::Icon;
 use crate::widgets::entry::{EntryState, entry};
 use crate::widgets::press::{press, press_all};
 use raftbank_bank::base::{Index, ServerId, Span};
-use raftbank_sim::sim::ActionKind;
+use raftbank_sim::sim::Action;
 use raftbank_why::{Leg, took};
 use yew::prelude::*;
 
@@ -177,12 +177,12 @@ fn action_button(button: &ActionButton, send: &Callback<Command>) -> Html {
 /// Returns the icon for an action. On a phone, the first actions are shown as cards with icons.
 fn icon(command: Option<&Command>) -> Html {
     let Some(Command::Act(action)) = command else { return Html::default() };
-    let icon = match action.kind() {
-        ActionKind::Crash { .. } => Icon::Crash,
-        ActionKind::Restart { .. } | ActionKind::Resume { .. } => Icon::Restart,
-        ActionKind::Isolate { .. } => Icon::Cut,
-        ActionKind::Mend { .. } | ActionKind::Unite | ActionKind::Heal => Icon::Heal,
-        ActionKind::TransferLeadership { .. } | ActionKind::Nudge { .. } => Icon::Lead,
+    let icon = match *action {
+        Action::Crash { .. } => Icon::Crash,
+        Action::Restart { .. } | Action::Resume { .. } => Icon::Restart,
+        Action::Isolate { .. } => Icon::Cut,
+        Action::Mend { .. } | Action::Unite | Action::Heal => Icon::Heal,
+        Action::TransferLeadership { .. } | Action::Nudge { .. } => Icon::Lead,
         _ => return Html::default(),
     };
     icon.view()

@@ -15,7 +15,7 @@ use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::RuleEffect;
-use raftbank_sim::sim::{ActionKind, Simulation, Stamped};
+use raftbank_sim::sim::{Action, Simulation, Stamped};
 use raftbank_text::{plural, thousands};
 
 /// Number of faults without a loss after which switching off a rule is recommended.
@@ -102,9 +102,9 @@ fn open(
     let is_cued = progress.cued_at == Some(world.turn());
     // With a rule off, the task says what to do next, and stays.
     let latest = faults.last().filter(|_| round.rule().is_none());
-    let survival = latest.map(|fault| world.actions()[fault.start].action.kind());
+    let survival = latest.map(|fault| &world.actions()[fault.start].action);
     ChallengePage {
-        headline: survival.map_or(page.headline, |fault| why_it_survived(fault, simulation)),
+        headline: survival.map_or(page.headline, |fault| why_it_survived(&fault, simulation)),
         means: Means::Actions,
         prompt: if is_cued { cue::offer(world) } else { None },
         note: typeset(note),
@@ -114,20 +114,20 @@ fn open(
 }
 
 /// Says why the latest fault has cost no money, while all rules are on.
-fn why_it_survived(fault: ActionKind, simulation: &Simulation) -> String {
+fn why_it_survived(fault: &Action, simulation: &Simulation) -> String {
     let holders = BankChain::of(simulation).holders().len();
     let reason = match (fault, holders) {
-        (ActionKind::Partition { .. } | ActionKind::Isolate { .. } | ActionKind::Cut { .. }, _) => {
+        (Action::Partition { .. } | Action::Isolate { .. } | Action::Cut { .. }, _) => {
             "Only a side with a majority can commit, so there is still one chain.".to_owned()
         }
         (
-            ActionKind::Network { .. }
-            | ActionKind::Drop { .. }
-            | ActionKind::Delay { .. }
-            | ActionKind::Duplicate { .. },
+            Action::Network { .. }
+            | Action::Drop { .. }
+            | Action::Delay { .. }
+            | Action::Duplicate { .. },
             _,
         ) => "Lost messages are sent again, and the bank pays each request only once.".to_owned(),
-        (ActionKind::Tamper { .. }, _) => {
+        (Action::Tamper { .. }, _) => {
             "A follower checks each block, and refuses one that was changed.".to_owned()
         }
         (_, 1..) => {

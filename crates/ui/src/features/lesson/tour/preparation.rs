@@ -13,7 +13,7 @@ use crate::text::prose::{count_in_words, names};
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::Disk;
 use raftbank_sim::sim::history::Branches;
-use raftbank_sim::sim::{Action, ActionKind, Mirror, Stamped, World};
+use raftbank_sim::sim::{Action, Mirror, Stamped, World};
 
 /// The virtual time between two checks of the bank.
 const TICK: Span = Span::ms(100);
@@ -69,17 +69,17 @@ pub(super) fn report(actions: &[Stamped]) -> Option<String> {
     let mut descriptions: Vec<(&str, Vec<ServerId>)> = Vec::new();
     let mut payments = 0;
     for stamped in actions {
-        let (description, server) = match stamped.action.kind() {
-            ActionKind::Submit { .. } => {
+        let (description, server) = match stamped.action {
+            Action::Submit { .. } => {
                 payments += 1;
                 continue;
             }
-            ActionKind::Restart { server } => ("restarted", Some(server)),
-            ActionKind::Resume { server } => ("resumed", Some(server)),
-            ActionKind::Repair { server } => ("repaired", Some(server)),
-            ActionKind::Isolate { server } => ("cut off", Some(server)),
-            ActionKind::Heal => ("healed the network", None),
-            ActionKind::Members { .. } => {
+            Action::Restart { server } => ("restarted", Some(server)),
+            Action::Resume { server } => ("resumed", Some(server)),
+            Action::Repair { server } => ("repaired", Some(server)),
+            Action::Isolate { server } => ("cut off", Some(server)),
+            Action::Heal => ("healed the network", None),
+            Action::Members { .. } => {
                 ("added the other four servers, in blocks without payments", None)
             }
             _ => ("reset the settings", None),

@@ -76,7 +76,8 @@ pub(crate) fn forgery(player: &LessonPlayer, world: &World) -> Option<Tampering>
     let key = ServerKey::Block(forged.height()).to_string();
     edit.server = server;
     edit.amounts = payments.iter().map(|payment| payment.amount.to_string()).collect();
-    edit.restore = vec![Action::edit(server, &key, Some(edit.original.text().to_string()))];
+    edit.restore =
+        vec![Action::Edit { server, key, value: Some(edit.original.text().to_string()) }];
     Some(edit)
 }
 

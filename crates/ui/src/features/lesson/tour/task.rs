@@ -13,7 +13,7 @@ use crate::model::tamper::TamperCommand;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Membership, ServerId};
 use raftbank_bank::server::Server;
-use raftbank_sim::sim::{Action, ActionKind, Chaos, LoadRate, TRUE_RATE, World};
+use raftbank_sim::sim::{Action, Chaos, LoadRate, TRUE_RATE, World};
 
 /// The tasks of the steps, in their order.
 pub(super) const TASKS: [Task; 8] = [
@@ -135,10 +135,10 @@ impl Task {
     /// Points out an action that this step does not ask for. `world` is the state just after it.
     /// Putting something right is never pointed out.
     pub(crate) fn detour(self, action: &Action, world: &World) -> Option<String> {
-        use ActionKind as Kind;
+        use Action as Kind;
 
         // The right kind of action is a detour too if it comes too early, or hits the wrong server.
-        let (is_asked, description) = match action.kind() {
+        let (is_asked, description) = match *action {
             Kind::Submit { operation: Operation::Transfer { .. }, client, .. } => {
                 let is_asked = match self {
                     Self::PayOnOneServer | Self::Pay => true,
@@ -197,14 +197,14 @@ pub(super) fn changed_settings(world: &World) -> Vec<Action> {
     let config = world.config();
     let mut resets: Vec<Action> = Vec::new();
     for stamped in world.actions() {
-        let reset = match stamped.action.kind() {
-            ActionKind::Load { .. } => Action::Load { rate: LoadRate::OFF },
-            ActionKind::Chaos { .. } => Action::Chaos { strength: Chaos::Off },
-            ActionKind::Network { .. } => Action::Network { settings: config.network },
-            ActionKind::Link { from, to, .. } => Action::Link { from, to, settings: None },
-            ActionKind::Clock { server, .. } => Action::Clock { server, rate: TRUE_RATE },
-            ActionKind::DiskSync { server, .. } => Action::disk_sync(server, config.disk_sync),
-            ActionKind::Lie { server, .. } => Action::Lie { server, trick: None },
+        let reset = match stamped.action {
+            Action::Load { .. } => Action::Load { rate: LoadRate::OFF },
+            Action::Chaos { .. } => Action::Chaos { strength: Chaos::Off },
+            Action::Network { .. } => Action::Network { settings: config.network },
+            Action::Link { from, to, .. } => Action::Link { from, to, settings: None },
+            Action::Clock { server, .. } => Action::Clock { server, rate: TRUE_RATE },
+            Action::DiskSync { server, .. } => Action::DiskSync { server, sync: config.disk_sync },
+            Action::Lie { server, .. } => Action::Lie { server, trick: None },
             _ => continue,
         };
         // Only the last change of a setting counts. If that was itself the reset, none is needed.

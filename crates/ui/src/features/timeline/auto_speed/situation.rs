@@ -12,7 +12,7 @@ use raftbank_bank::client::{RequestState, Status};
 use raftbank_bank::server::{Packet, PacketKind, Server};
 use raftbank_raft::{Message, Role};
 use raftbank_sim::sim::view::message_kind;
-use raftbank_sim::sim::{ActionKind, Flight, World};
+use raftbank_sim::sim::{Action, Flight, World};
 use raftbank_view::{MessageKind, Tally};
 
 /// The real time of a client's request or its reply, unless it has a label.
@@ -222,7 +222,7 @@ pub(super) fn awaits_answer(world: &World) -> bool {
         return world.clients().any(|client| client.unanswered() > 0);
     }
     let Some(last) = world.actions().last() else { return false };
-    let ActionKind::Submit { client, .. } = last.action.kind() else { return false };
+    let Action::Submit { client, .. } = last.action else { return false };
     let is_awaited =
         |state: &&RequestState| state.submitted_at == last.at && state.status == Status::Pending;
     world.client(client).is_some_and(|client| client.requests().iter().any(is_awaited))

@@ -1,6 +1,7 @@
 //! Snapshot tests of the Chain view model and its search.
 
-use super::{Chain, ChainBlock, Search, chain, search};
+use super::search::Search;
+use super::{Chain, ChainBlock, chain, search};
 use crate::features::chain_strip::Strip;
 use crate::features::chain_strip::card::CardState;
 use crate::features::workspace::testing::{Bank, act, advance, from_history, with_diverged_leader};

@@ -20,7 +20,7 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::client;
 use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::Message;
-use raftbank_sim::sim::{ActionKind, Simulation};
+use raftbank_sim::sim::{Action, Simulation};
 use raftbank_sim::trace::{Event, EventKind, Trace};
 use raftbank_why as why;
 use std::ops::Range;
@@ -185,7 +185,7 @@ fn concerns(what: &EventKind, end: Endpoint) -> bool {
 fn is_notable(trace: &Trace, event: &Event) -> bool {
     match &event.what {
         // A submission is already listed as the client's event.
-        EventKind::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
+        EventKind::Acted(action) => !matches!(**action, Action::Submit { .. }),
         EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
         // Only followers' appends are listed, because a leader's own block is listed as mined.
         EventKind::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),

@@ -17,7 +17,7 @@ use raftbank_bank::client::Status;
 use raftbank_scenario::{
     AnswerKey, LessonSource, LessonWork, Mark, Scenario, library, prepare_lesson_exactly,
 };
-use raftbank_sim::sim::{Action, ActionKind, Stamped};
+use raftbank_sim::sim::{Action, Stamped};
 
 type Checked = Result<(), String>;
 
@@ -203,6 +203,6 @@ fn grade(lessons: Vec<LessonWork>) -> Result<Marks, String> {
 }
 
 fn has_untolerated_fault(actions: &[Stamped]) -> bool {
-    let mut kinds = actions.iter().map(|stamped| stamped.action.kind());
-    kinds.any(|kind| matches!(kind, ActionKind::Lie { .. } | ActionKind::Edit { .. }))
+    let mut kinds = actions.iter().map(|stamped| &stamped.action);
+    kinds.any(|kind| matches!(kind, Action::Lie { .. } | Action::Edit { .. }))
 }

@@ -137,7 +137,11 @@ fn a_challenge_offers_what_it_allows_or_else_the_inspector() {
 
 #[test]
 fn the_menu_the_inspector_the_palette_and_the_keys_do_the_same() {
-    let damage = Action::edit(id("S2"), "block/1", Some("nonsense".to_owned()));
+    let damage = Action::Edit {
+        server: id("S2"),
+        key: "block/1".to_owned(),
+        value: Some("nonsense".to_owned()),
+    };
     for (faults, words, shortcut) in [
         (vec![], "Crash", Shortcut::Power),
         (vec![], "Cut off", Shortcut::Isolate),

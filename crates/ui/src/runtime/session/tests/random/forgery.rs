@@ -47,7 +47,11 @@ impl Tab {
         for (server, disk) in disks {
             let _ = self.session.act(Action::Crash { server });
             for (key, _) in disk.iter().filter(|(_, block)| block.contains("\"amount\":")) {
-                let _ = self.session.act(Action::edit(server, key, Some("forged".to_owned())));
+                let _ = self.session.act(Action::Edit {
+                    server,
+                    key: key.to_string(),
+                    value: Some("forged".to_owned()),
+                });
             }
             let _ = self.session.act(Action::Restart { server });
         }
