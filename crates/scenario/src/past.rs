@@ -51,9 +51,9 @@ impl Past {
     /// Creates the past for playing a text's own lines under these rules.
     pub(super) fn for_text(rules: Rules) -> Self {
         let former_meanings = FormerMeanings {
-            quiet_ignores_disks: !rules.has(Change::StoredWhenQuiet),
-            balances_ignore_stopped: !rules.has(Change::CommittedBalances),
-            forbid_ignores_leader: !rules.has(Change::ForbidLeader),
+            quiet_ignores_disks: rules.predates(Change::StoredWhenQuiet),
+            balances_ignore_stopped: rules.predates(Change::CommittedBalances),
+            forbid_ignores_leader: rules.predates(Change::ForbidLeader),
         };
         Self { former_meanings, ..Self::default() }
     }

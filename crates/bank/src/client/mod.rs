@@ -376,11 +376,10 @@ impl Client {
             (Verdict::Stale { .. }, Origin::Saved | Origin::SavedInDoubt) => verdict,
             _ => return verdict,
         };
-        if self.rules.has(Change::LookUpOutcomes) {
-            look_up(&state.request).unwrap_or(unknown)
-        } else {
-            unknown
+        if self.rules.predates(Change::LookUpOutcomes) {
+            return unknown;
         }
+        look_up(&state.request).unwrap_or(unknown)
     }
 
     /// Completes a request with its final verdict.
@@ -406,7 +405,7 @@ impl Client {
         let pending = self.pending.get_mut(&id.seq).expect("only expected replies are waited on");
         let wait = self.config.wait(pending.state.attempts, &mut self.rng);
         pending.resend_at = now + wait;
-        pending.keeps_target = !self.rules.has(Change::RetryElsewhereWhenBusy);
+        pending.keeps_target = self.rules.predates(Change::RetryElsewhereWhenBusy);
         self.events.push(Event::Busy { id, from, resend_at: pending.resend_at });
     }
 

@@ -36,7 +36,7 @@ pub(crate) fn parse_record<T: Shaped>(text: &str) -> Result<T, RecordError> {
 /// Restores the wording of the release that made the run. In the first release (engine revision 0),
 /// server ids ended at S9.
 pub(crate) fn for_revision(mut error: Unreadable, rules: Rules) -> Unreadable {
-    if !rules.has(Change::WideServerIds) {
+    if rules.predates(Change::WideServerIds) {
         error.why = error.why.replace("write S1 to S25", "write S1 to S9");
     }
     error

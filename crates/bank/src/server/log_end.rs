@@ -123,7 +123,7 @@ impl Server {
         messages: &[(ServerId, Message<Block>)],
     ) -> StateWrites {
         // A run saved by an early release replays as it ran: it writes `state` first, with no end.
-        if !self.setup.rules.has(Change::RecordLogEnd) {
+        if self.setup.rules.predates(Change::RecordLogEnd) {
             let first = writes.hard_state.map(|hard_state| (hard_state, None));
             return StateWrites { first, ..StateWrites::default() };
         }

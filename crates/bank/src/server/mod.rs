@@ -52,8 +52,8 @@
 //! - **Signatures** are off by default. With them, a server that lies leaves evidence. Their code
 //!   is in [`signing`].
 //! - **Switched-off rules** show what each rule protects. Their unsafe branches are in [`rules`].
-//! - **Revisions** let a run that an earlier release saved replay exactly. Each
-//!   `rules.has(Change::…)` is true in a new run, so read only that branch.
+//! - **Revisions** let a run that an earlier release saved replay exactly. In a new run,
+//!   each `rules.has(Change::…)` is true and each `rules.predates(Change::…)` false.
 //!
 //! # Caveats
 //!

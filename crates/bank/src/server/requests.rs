@@ -117,7 +117,7 @@ impl Server {
     /// did not hold the log that it had saved, so the remaining blocks may be forged. In runs of
     /// revisions before `DistrustDamagedLog`, it answers all the same.
     fn may_read(&self) -> bool {
-        !self.raft.is_abstaining() || !self.setup.rules.has(Change::DistrustDamagedLog)
+        !self.raft.is_abstaining() || self.setup.rules.predates(Change::DistrustDamagedLog)
     }
 
     /// Dispatches held requests once a leader is known: starts the reads for balance checks, and

@@ -50,13 +50,15 @@ impl UsedNumbers {
     /// Reads every block and snapshot on these disks, as far as the revision in `rules` did.
     pub fn on<'a>(disks: impl IntoIterator<Item = &'a Image>, rules: Rules) -> Self {
         let mut used = Self::default();
-        if rules.has(Change::CompareRecordedRequests) {
-            let mentioned: Vec<_> = disks.into_iter().flat_map(|disk| used.read(disk)).collect();
-            used.has_hidden_block = mentioned.iter().any(|block| !used.covers(block));
-            used.trusts_replaced_blocks = !rules.has(Change::LookUpOutcomes);
-        } else if rules.has(Change::SkipUsedNumbers) {
-            used.highest = UnverifiedNumbers::on(disks).highest;
+        if rules.predates(Change::SkipUsedNumbers) {
+            return used;
         }
+        if rules.predates(Change::CompareRecordedRequests) {
+            return Self { highest: UnverifiedNumbers::on(disks).highest, ..used };
+        }
+        let mentioned: Vec<_> = disks.into_iter().flat_map(|disk| used.read(disk)).collect();
+        used.has_hidden_block = mentioned.iter().any(|block| !used.covers(block));
+        used.trusts_replaced_blocks = rules.predates(Change::LookUpOutcomes);
         used
     }
 

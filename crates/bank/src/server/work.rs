@@ -132,10 +132,11 @@ impl Server {
     fn candidate(&self, with_transactions: bool) -> Candidate {
         let work = &self.setup.work;
         let ledger = self.pending_ledger();
-        // A request held during an election may already be in a block, and must not take up
-        // capacity. In runs saved by the first release it did, and they must replay that way.
-        let takes_all = !self.setup.rules.has(Change::SkipMinedRequests);
-        let is_fresh = |request: &&Request| takes_all || ledger.seen(request.id) == Seen::Fresh;
+        // A request held during an election may already be in a block, and must not take up room.
+        let is_fresh = |request: &&Request| {
+            ledger.seen(request.id) == Seen::Fresh
+                || self.setup.rules.predates(Change::SkipMinedRequests)
+        };
         let waiting = self.mempool.iter().filter(is_fresh).filter_map(Transaction::from_request);
         let room = if with_transactions { work.block_capacity } else { 0 };
         let chosen = waiting.take(room);

@@ -246,6 +246,12 @@ impl Rules {
         self.revision >= change.since()
     }
 
+    /// Whether these are the rules of an old run, from before `change`. It is false in a new one.
+    #[doc(hidden)]
+    pub fn predates(self, change: Change) -> bool {
+        !self.has(change)
+    }
+
     /// Returns these rules with `rule` off.
     pub const fn without(self, rule: Rule) -> Self {
         self.set(rule, false)

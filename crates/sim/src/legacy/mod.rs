@@ -2,5 +2,6 @@
 
 pub(crate) mod action;
 pub(crate) mod action_v2;
+mod administer;
 pub(crate) mod frozen_text;
-mod repair_revision_2;
+mod unsafe_repair;

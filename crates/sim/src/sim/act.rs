@@ -40,7 +40,7 @@ impl Action {
             }
             other => other,
         };
-        if !rules.has(Change::PlainEdits) {
+        if rules.predates(Change::PlainEdits) {
             return legacy::action::edit_as_repair_step(&action).unwrap_or(action);
         }
         action

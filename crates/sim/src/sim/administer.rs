@@ -8,8 +8,7 @@
 //! the simulated administrator retries like a client: it asks each new leader until the cluster has
 //! the requested membership, and accepts no other request meanwhile.
 //!
-//! `has_safe_repair` and `rules.has(Change::…)` are true in new runs; where they are false, the
-//! code does what older revisions did. A repair may itself change the membership.
+//! A repair may itself change the membership.
 //!
 //! # Caveats
 //!
@@ -75,6 +74,9 @@ impl World {
     /// Checks that no other change is pending, and that the leader would accept this one.
     pub(super) fn check_members(&self, membership: &Membership) -> Result<(), ActError> {
         membership.all().try_for_each(|member| self.check_server(member))?;
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.check_unstaged_members(membership);
+        }
         let staged = self.staged_members(membership)?;
         if let Some(wanted) = self.requested_members.as_ref().filter(|wanted| **wanted != staged) {
             return Err(ActError::MembersUnderWay(wanted.clone()));
@@ -83,37 +85,32 @@ impl World {
         // During a repair, the leader's current or next membership may be only temporary. So the
         // request is accepted even if the leader is busy with a change, or has that membership
         // already.
-        let overrules = self.has_safe_repair() && !self.repairs.is_empty();
+        let overrules = !self.repairs.is_empty();
         match self.running_server(leader).raft().plan_change(membership) {
             Err(ChangeRefused::UnderWay(_) | ChangeRefused::Unchanged) if overrules => Ok(()),
             planned => planned.map(drop).map_err(ActError::Change),
         }
     }
 
-    /// Asks the leader for a membership, and remembers the request for retries, except in runs from
-    /// before [`Change::RetryReconfiguration`], which ask only once. Voters that cannot vote yet
-    /// are requested as learners first (`repair::staging`).
+    /// Asks the leader for a membership, and remembers the request for retries. Voters that cannot
+    /// vote yet are requested as learners first (`repair::staging`).
     pub(super) fn change_members(
         &mut self,
         membership: &Membership,
         cause: EventId,
     ) -> Result<(), ActError> {
         let leader = self.leader().ok_or(ActError::NoLeader)?;
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.change_unstaged_members(leader, membership, cause);
+        }
         let staged = self.staged_members(membership)?;
         let now = self.local(leader);
-        if self.has_safe_repair() {
-            self.update_repair_seats(membership, cause);
-            // If the leader is busy with a repair's step, it is asked again afterwards.
-            if staged == *membership && self.leader() == Some(leader) {
-                let _ = self.running_server_mut(leader).change_membership(staged.clone(), now);
-            }
-        } else {
-            self.running_server_mut(leader)
-                .change_membership(staged.clone(), now)
-                .map_err(ActError::Change)?;
+        self.update_repair_seats(membership, cause);
+        // If the leader is busy with a repair's step, it is asked again afterwards.
+        if staged == *membership && self.leader() == Some(leader) {
+            let _ = self.running_server_mut(leader).change_membership(staged.clone(), now);
         }
-        self.requested_members =
-            self.config().rules.has(Change::RetryReconfiguration).then_some(staged);
+        self.requested_members = Some(staged);
 
         // Updating a repair writes to a disk, which stops its server if that disk is full.
         if self.server(leader).is_some() {
@@ -129,10 +126,13 @@ impl World {
         if self.leader() != Some(id) || self.running_server(id).is_changing_membership() {
             return;
         }
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.retry_with_any_leader(id, wanted.clone(), cause);
+        }
         // A deposed leader may still have the requested membership from an earlier time.
-        let is_current = || !self.has_safe_repair() || self.confirmed_leader().is_some();
+        let is_current = || self.confirmed_leader().is_some();
         // Without a cause, a repeated request would look like a new one in the trace.
-        let cause = cause.or(self.has_safe_repair().then_some(self.last_event));
+        let cause = cause.or(Some(self.last_event));
 
         // The request is complete only when a leader finds nothing left to change.
         match self.running_server(id).raft().plan_change(wanted) {
@@ -160,7 +160,7 @@ impl World {
     /// Asks a leader once for a membership change. The leader's output does not lead back to
     /// [`Self::retry_membership_change`], so a leader that forgets the request is asked at most
     /// once per step.
-    pub(super) fn ask_leader(
+    pub(crate) fn ask_leader(
         &mut self,
         leader: ServerId,
         membership: Membership,
@@ -199,25 +199,12 @@ impl World {
     /// reach the disk.
     pub(super) fn shut_down(&mut self, id: ServerId, cause: EventId) {
         self.machine(id).shutdown.get_or_insert(Shutdown::HandingOver);
-        let now = self.local(id);
-        if self.config().rules.has(Change::LiveSuccessor) {
-            self.running_server_mut(id).hand_over(now);
-        } else if let Some(successor) = self.successor(id) {
-            // If the transfer is rejected, there is no successor, and the server just stops.
-            let _ = self.running_server_mut(id).transfer_leadership(successor, now);
+        if self.config().rules.predates(Change::LiveSuccessor) {
+            return self.hand_over_to_longest_log(id, cause);
         }
+        let now = self.local(id);
+        self.running_server_mut(id).hand_over(now);
         self.after_server(id, Some(cause));
-    }
-
-    /// Picks the successor as revisions before [`Change::LiveSuccessor`] do: the voter whose log is
-    /// closest to the leader's, whether it responds or not.
-    fn successor(&self, leader: ServerId) -> Option<ServerId> {
-        let raft = self.running_server(leader).raft();
-        let others = raft.membership().voters().iter().filter(|voter| **voter != leader);
-        others
-            .filter_map(|voter| Some((raft.progress(*voter)?.match_index(), *voter)))
-            .max_by_key(|(matched, _)| *matched)
-            .map(|(_, voter)| voter)
     }
 
     /// Completes a planned stop once the server has handed over, and what it had written by then is

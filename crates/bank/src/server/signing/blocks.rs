@@ -35,7 +35,10 @@ impl Server {
     /// Returns whether this leader may put its certificate into a change of members. It waits for
     /// one of its own term, so that none from an earlier release's disk enters the chain.
     pub(in crate::server) fn may_certify_change(&self) -> bool {
-        !self.setup.certifies_single_blocks() || self.has_term(self.raft.commit(), self.raft.term())
+        if self.setup.mixes_certificates() {
+            return true;
+        }
+        !self.setup.signs() || self.has_term(self.raft.commit(), self.raft.term())
     }
 
     /// Builds the certificate of this leader's election.

@@ -18,10 +18,10 @@
 //! | installs a snapshot | [`Server::adopt_certificate_of`] takes the snapshot's |
 //! | restarts | [`Recovered::keep_proved_commit`] finds the best on its disk, and commits no more |
 //!
-//! Earlier revisions had [certificates for several blocks](super::mixed_certificates).
+//! Skip each early return for `mixes_certificates`: it replays [an old run](super::legacy).
 
 use super::{MessageProof, Signing};
-use crate::base::{Change, Index, Map, ServerId, reached_by_quorum};
+use crate::base::{Index, Map, ServerId, reached_by_quorum};
 use crate::server::recovered::Recovered;
 use crate::server::{Checkpoint, Server, Setup};
 use crate::sign::{Answer, BlockId, CommitCertificate};
@@ -82,12 +82,7 @@ impl Server {
         }
 
         // There is no quorum after a restart, or if a rule that is switched off allowed the commit.
-        let answers = if self.setup.certifies_single_blocks() {
-            self.quorum_for(block, signing)
-        } else {
-            self.lowest_quorum_from(block, signing)
-        };
-        let Some(answers) = answers else { return };
+        let Some(answers) = self.quorum_for(block, signing) else { return };
         self.keep_certificate(commit, Arc::new(CommitCertificate { term, answers }));
 
         // No later certificate can use an acknowledgement below the commit index.
@@ -98,6 +93,9 @@ impl Server {
 
     /// Returns the acknowledgements of this block, with the leader's own, if they are a quorum.
     fn quorum_for(&self, block: BlockId, signing: &Signing) -> Option<Map<ServerId, Answer>> {
+        if self.setup.mixes_certificates() {
+            return self.lowest_quorum_from(block, signing);
+        }
         let received = (signing.answers.iter())
             .filter_map(|(follower, answers)| Some((*follower, *answers.get(&block.height)?)));
         let answers: Map<_, _> = received.chain([(self.id, signing.answer(block))]).collect();
@@ -140,7 +138,7 @@ impl Server {
     /// caller checks the signatures.
     fn commit_by(&self, certificate: &CommitCertificate) -> Option<Index> {
         let proved = self.proved_from(self.raft.commit().next(), certificate)?;
-        if !self.setup.certifies_single_blocks() {
+        if self.setup.mixes_certificates() {
             return self.commit_by_mixed(certificate, proved);
         }
         // A leader commits only by its own count.
@@ -159,9 +157,10 @@ impl Server {
 
     /// Takes the certificate of a snapshot that was just installed.
     pub(in crate::server) fn adopt_certificate_of(&mut self, checkpoint: &Checkpoint) {
-        if let Some(proof) = &checkpoint.proof
-            && self.setup.certifies_single_blocks()
-        {
+        if self.setup.mixes_certificates() {
+            return;
+        }
+        if let Some(proof) = &checkpoint.proof {
             self.keep_certificate(checkpoint.height(), proof.commit.clone());
         }
     }
@@ -170,9 +169,11 @@ impl Server {
     fn keep_certificate(&mut self, commit: Index, certificate: Arc<CommitCertificate>) {
         let lowest_in_use = self.applied().min(self.recorded.hard_state.commit);
         let Some(Signing { certificates, .. }) = &mut self.signing else { return };
-        if !self.setup.certifies_single_blocks() {
-            certificates.0.clear();
-        } else if let Some((&needed, _)) = certificates.up_to(lowest_in_use) {
+        if self.setup.mixes_certificates() {
+            certificates.0 = Map::from_iter([(commit, certificate)]);
+            return;
+        }
+        if let Some((&needed, _)) = certificates.up_to(lowest_in_use) {
             certificates.0.forget_below(&needed);
         }
         certificates.0.insert(commit, certificate);
@@ -187,7 +188,7 @@ impl Server {
         let Some(Signing { certificates, .. }) = &self.signing else {
             return (durable_commit, None);
         };
-        if !self.setup.certifies_single_blocks() {
+        if self.setup.mixes_certificates() {
             return (durable_commit, certificates.newest().cloned());
         }
         match certificates.up_to(durable_commit) {
@@ -201,7 +202,7 @@ impl Recovered {
     /// Lowers the commit index to what the stored certificate proves. If that is nothing in the log,
     /// as after a crash between writing a snapshot and `state`, takes the snapshot's certificate.
     pub(in crate::server) fn keep_proved_commit(&mut self, setup: &Setup) {
-        if !setup.certifies_single_blocks() {
+        if !setup.signs() || setup.mixes_certificates() {
             return;
         }
         let base = self.base(setup).height();
@@ -217,13 +218,6 @@ impl Recovered {
 
     pub(super) fn snapshot_certificate(&self) -> Option<&Arc<CommitCertificate>> {
         Some(&self.checkpoint.as_ref()?.proof.as_ref()?.commit)
-    }
-}
-
-impl Setup {
-    /// Returns whether the servers sign, in a revision that keeps this file's invariant.
-    pub(in crate::server) fn certifies_single_blocks(&self) -> bool {
-        self.signs() && self.rules.has(Change::SingleBlockCertificates)
     }
 }
 

@@ -72,7 +72,8 @@ impl Server {
 
         // An acknowledgement that a later one has overtaken can still complete its block's quorum.
         let saved = self.signing.as_ref().and_then(|signing| signing.answers.get(&from));
-        let joins_quorum = self.setup.certifies_single_blocks()
+        let joins_quorum = self.setup.signs()
+            && !self.setup.mixes_certificates()
             && matched > self.raft.commit()
             && saved.is_none_or(|saved| !saved.contains_key(&matched));
         if !joins_quorum && matched <= progress.match_index() {

@@ -13,7 +13,7 @@
 //! | [`snapshots`] | the certificates that outlive compacted blocks |
 //! | [`persistence`] | the part of all this that must survive a crash |
 //! | [`excerpt`] | receipts and exported chains |
-//! | [`mixed_certificates`], [`stalled_change`] | the certificates in runs and banks of earlier releases |
+//! | [`legacy`] | the certificates in runs and banks of earlier releases |
 //!
 //! # Three rules beyond Raft
 //!
@@ -26,18 +26,17 @@ mod certificate;
 #[cfg(test)]
 mod certificate_tests;
 mod excerpt;
+mod legacy;
 mod messages;
-mod mixed_certificates;
 mod persistence;
 mod snapshots;
-mod stalled_change;
 #[cfg(test)]
 mod tests;
 
 pub use excerpt::excerpt_of_disk;
+pub use legacy::mend_stalled_change;
 pub(crate) use persistence::Replacement;
 pub use snapshots::CheckpointProof;
-pub use stalled_change::mend_stalled_change;
 
 use super::Setup;
 use crate::base::{Endpoint, Hash, Index, Map, ServerId, Term};

@@ -64,6 +64,8 @@
 //! A requested membership change sets the seat in which each repair ends, and repairs wait until it
 //! is done ([`staging`]). A cancelled repair keeps its seat for the next repair, until the
 //! administrator requests a membership.
+//!
+//! Skip each early return for [`Change::SafeRepair`]: it replays the unsafe repair of an old run.
 
 mod fitness;
 mod staging;
@@ -108,19 +110,19 @@ impl World {
     /// Returns the stage of a server's repair, if there is one. A server that only lacks blocks
     /// needs none once it is up: see [`Raft::is_abstaining`](raftbank_raft::Raft::is_abstaining).
     pub fn repair_stage(&self, id: ServerId) -> Option<RepairStage> {
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.unsafe_repair_stage(id);
+        }
         let repair = self.repairs.get(&id)?;
         let leader = self.leader().map(|leader| self.running_server(leader));
         let is_voter = leader.is_some_and(|leader| leader.raft().membership().is_voter(id));
-        let can_remove =
-            || leader.is_some() && !self.has_safe_repair() || self.confirmed_leader().is_some();
         match (repair.order.step, &repair.damage, repair.order.rejoin) {
-            (Step::Requested, Some(Damage::StateLost), _) if can_remove() => {
+            (Step::Requested, Some(Damage::StateLost), _) if self.confirmed_leader().is_some() => {
                 Some(RepairStage::Leaving)
             }
             (Step::Requested, ..) => Some(RepairStage::NeedsLeader),
             // Without a seat to return to, nothing is left to do once the server has started.
-            (.., None) => None,
-            (.., Some(Seat::Outsider)) if self.has_safe_repair() => None,
+            (.., None | Some(Seat::Outsider)) => None,
             _ if is_voter => Some(RepairStage::Promoting),
             _ => Some(RepairStage::Learning),
         }
@@ -149,15 +151,9 @@ impl World {
         order.filter(|order| order.step == Step::Cancelled)
     }
 
-    /// Whether this run repairs as this module describes. Runs of revision 2 use the repair in
-    /// `legacy`.
-    pub(super) fn has_safe_repair(&self) -> bool {
-        self.config().rules.has(Change::SafeRepair)
-    }
-
     pub(super) fn check_repair(&self, id: ServerId) -> Result<(), ActError> {
         self.check_server(id)?;
-        if !self.config().rules.has(Change::RecordLogEnd) {
+        if self.config().rules.predates(Change::RecordLogEnd) {
             return Err(ActError::TooOldToRepair);
         }
         Ok(())
@@ -165,7 +161,7 @@ impl World {
 
     pub(super) fn check_cancel_repair(&self, id: ServerId) -> Result<(), ActError> {
         self.check_server(id)?;
-        if !self.has_safe_repair() {
+        if self.config().rules.predates(Change::SafeRepair) {
             return Err(ActError::TooOldToCancelRepair);
         }
         match self.repair_stage(id) {
@@ -218,48 +214,52 @@ impl World {
 
     /// Replaces the order on a disk, and immediately erases whatever the order says to erase.
     pub(super) fn write_order(&mut self, id: ServerId, order: Option<Order>, cause: EventId) {
-        let image = self.nodes[&id].disk().image();
-        let erasure = order.filter(|order| order.step.erases() && self.has_safe_repair());
-        let writes = erasure.and_then(|order| writes_for(self.setup(), image, order).ok());
         let put = |order: Order| Write::put(ORDER_KEY, order.to_string());
         let write = order.map_or(Write::remove(ORDER_KEY), put);
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.edit(id, &[write], cause);
+        }
+        let image = self.nodes[&id].disk().image();
+        let erasure = order.filter(|order| order.step.erases());
+        let writes = erasure.and_then(|order| writes_for(self.setup(), image, order).ok());
         self.edit(id, &writes.unwrap_or(vec![write]), cause);
     }
 
     /// Updates the repair state from a server's disk, after an edit or an attempt to start.
     pub(super) fn sync_repair_state(&mut self, id: ServerId, cause: Option<EventId>) {
-        let node = &self.nodes[&id];
-        let order = order_on(self.setup(), node.disk().image());
-        let order = order.filter(|order| order.step != Step::Cancelled);
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.sync_unsafe_repair_state(id, cause);
+        }
         // A server that starts with an order to erase executes and replaces it by itself, so only
-        // the rest of that order remains. In revision 2 that holds for every order.
-        let is_done = |order: &Order| order.step.erases() || !self.has_safe_repair();
-        let order = match order {
-            Some(order) if node.server().is_some() && is_done(&order) => order.after_start(),
+        // the rest of that order remains.
+        let order = match self.active_order(id) {
+            Some(order) if self.server(id).is_some() && order.step.erases() => order.after_start(),
             order => order,
         };
+        // Without a cause, a step would look like an administrator's request in the trace.
+        self.track_repair(id, order, cause.or(Some(self.last_event)));
+    }
 
+    /// Returns the order on a server's disk, unless its repair was cancelled.
+    pub(crate) fn active_order(&self, id: ServerId) -> Option<Order> {
+        let order = order_on(self.setup(), self.nodes[&id].disk().image());
+        order.filter(|order| order.step != Step::Cancelled)
+    }
+
+    /// Begins, continues or ends a server's repair, according to its order.
+    pub(crate) fn track_repair(
+        &mut self,
+        id: ServerId,
+        order: Option<Order>,
+        cause: Option<EventId>,
+    ) {
         // A new request needs a diagnosis of the disk, from which its first step follows.
         let requested = order.filter(|order| order.step == Step::Requested);
-        let damage = requested.map(|_| Damage::of(self.setup(), node.disk().image()));
-        // Without a cause, a step would look like an administrator's request in the trace.
-        let cause = cause.or(self.has_safe_repair().then_some(self.last_event));
+        let damage = requested.map(|_| Damage::of(self.setup(), self.nodes[&id].disk().image()));
 
         // A repair that continues keeps the cause that it began with.
         let cause = self.repairs.remove(&id).map_or(cause, |repair| repair.cause);
         self.repairs.extend(order.map(|order| (id, Repair { order, damage, cause })));
-    }
-
-    /// Takes the next step of each repair that can proceed.
-    pub(super) fn advance_repairs(&mut self) {
-        if self.repairs.is_empty() {
-            return;
-        }
-        if self.has_safe_repair() {
-            self.advance_safe_repairs();
-        } else {
-            self.advance_revision_2_repairs();
-        }
     }
 }
 

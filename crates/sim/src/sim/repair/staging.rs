@@ -46,7 +46,7 @@ impl World {
     /// Stages the pending membership request again, after damage has come to light. A change that
     /// is already in a leader's log cannot be taken back.
     pub(in crate::sim) fn restage_requested_members(&mut self, cause: EventId) {
-        if !self.config().rules.has(Change::StageDamagedVoters) {
+        if self.config().rules.predates(Change::StageDamagedVoters) {
             return;
         }
         let Some(requested) = self.requested_members.clone() else { return };
@@ -74,17 +74,17 @@ impl World {
     fn unready_voters(&self, wanted: &Membership) -> Set<ServerId> {
         let voters = || wanted.voters().iter().copied();
         let mut unready: Set<ServerId> = voters().filter(|id| self.must_catch_up(*id)).collect();
-        if self.config().rules.has(Change::StageDamagedVoters) {
-            // A voter whose disk is too damaged to vote, and that no repair has moved yet, stays a
-            // voter if the others are a quorum without it. Otherwise it is staged too.
-            let rest: Set<ServerId> = voters().filter(|id| !unready.contains(id)).collect();
-            let is_unfit = |id: &ServerId| matches!(self.fitness(*id), Fitness::Unfit);
-            let unfit: Set<ServerId> = rest.iter().copied().filter(is_unfit).collect();
-            if !unfit.is_empty()
-                && !reached_by_quorum(&Membership::of(rest), |id| !unfit.contains(&id))
-            {
-                unready.extend(unfit);
-            }
+        if self.config().rules.predates(Change::StageDamagedVoters) {
+            return unready;
+        }
+        // A voter whose disk is too damaged to vote, and that no repair has moved yet, stays a
+        // voter if the others are a quorum without it. Otherwise it is staged too.
+        let rest: Set<ServerId> = voters().filter(|id| !unready.contains(id)).collect();
+        let is_unfit = |id: &ServerId| matches!(self.fitness(*id), Fitness::Unfit);
+        let unfit: Set<ServerId> = rest.iter().copied().filter(is_unfit).collect();
+        if !unfit.is_empty() && !reached_by_quorum(&Membership::of(rest), |id| !unfit.contains(&id))
+        {
+            unready.extend(unfit);
         }
         unready
     }
@@ -96,9 +96,8 @@ impl World {
         let leader = self.leader().map(|leader| self.running_server(leader));
         let is_voter = leader.is_some_and(|leader| leader.raft().membership().is_voter(id));
         match self.server(id).map(Server::raft) {
-            // Nobody is staged in a run that uses the older repair algorithm. A current voter whose
-            // repair has not begun to move it is left to `unready_voters`.
-            _ if !self.has_safe_repair() || (is_voter && !has_seat) => false,
+            // A current voter whose repair has not begun to move it is left to `unready_voters`.
+            _ if is_voter && !has_seat => false,
             // A running server must catch up if it lacks blocks, and has no threshold: a log end
             // from which on it would still grant votes.
             Some(raft) => raft.is_abstaining() && raft.vote_threshold().is_none(),

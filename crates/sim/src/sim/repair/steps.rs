@@ -6,7 +6,7 @@
 use super::{Repair, contradicts};
 use crate::sim::{Action, World};
 use crate::trace::{EventId, EventKind};
-use raftbank_bank::base::{Index, Membership, ServerId, Term};
+use raftbank_bank::base::{Change, Index, Membership, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::Write;
 use raftbank_bank::disk::order::{Order, Seat, Step};
@@ -30,7 +30,13 @@ enum Next {
 
 impl World {
     /// Takes steps in each repair until it has to wait for the cluster.
-    pub(super) fn advance_safe_repairs(&mut self) {
+    pub(in crate::sim) fn advance_repairs(&mut self) {
+        if self.repairs.is_empty() {
+            return;
+        }
+        if self.config().rules.predates(Change::SafeRepair) {
+            return self.advance_unsafe_repairs();
+        }
         for id in self.repairs.keys().copied().collect::<Vec<_>>() {
             // The loop ends, because every step changes the next one or leaves a leader busy.
             while let Some(repair) = self.repairs.get(&id) {

@@ -302,7 +302,7 @@ impl SwarmRun {
                 node.server().map(Server::raft).filter(|raft| raft.commit() == raft.last_index());
             at_rest.is_none_or(|raft| records_commit(node, raft.commit()))
         };
-        !self.config().rules.has(Change::DurableCommit)
+        self.config().rules.predates(Change::DurableCommit)
             || self.simulation.world().nodes().all(|(_, node)| is_recorded(node))
     }
 

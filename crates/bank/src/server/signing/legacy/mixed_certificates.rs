@@ -4,14 +4,21 @@
 //! Such a certificate proves nothing once a later one of those blocks is overwritten. A bank that
 //! was saved with one keeps it until its next commit, and puts it into no new block.
 
-use super::Signing;
 use crate::base::{Change, Index, Map, ServerId};
-use crate::server::Server;
+use crate::server::signing::Signing;
+use crate::server::{Server, Setup};
 use crate::sign::{Answer, BlockId, CommitCertificate};
+
+impl Setup {
+    /// Whether the run is of a revision with such certificates.
+    pub(in crate::server::signing) fn mixes_certificates(&self) -> bool {
+        self.rules.predates(Change::SingleBlockCertificates)
+    }
+}
 
 impl Server {
     /// Returns the lowest acknowledgements that make a quorum for this block, if there are enough.
-    pub(super) fn lowest_quorum_from(
+    pub(in crate::server::signing) fn lowest_quorum_from(
         &self,
         block: BlockId,
         signing: &Signing,
@@ -42,12 +49,12 @@ impl Server {
     /// the new voters too, but an earlier block is proved by the old voters alone. A follower that
     /// applied it would show a payment that a later balance check at the leader misses. So from
     /// [`Change::CommitBehindLeader`] on, it stops at the lowest acknowledgement, the leader's own.
-    pub(super) fn commit_by_mixed(
+    pub(in crate::server::signing) fn commit_by_mixed(
         &self,
         certificate: &CommitCertificate,
         proved: Index,
     ) -> Option<Index> {
-        if !self.setup.rules.has(Change::CommitBehindLeader) {
+        if self.setup.rules.predates(Change::CommitBehindLeader) {
             return Some(proved);
         }
         let leader_commit = certificate.answers.values().map(|answer| answer.height).min()?;

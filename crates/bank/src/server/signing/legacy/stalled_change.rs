@@ -28,7 +28,7 @@ use std::sync::Arc;
 
 /// Returns the writes that let a stalled bank go on, each with its server.
 pub fn mend_stalled_change(setup: &Setup, disks: &Map<ServerId, Image>) -> Vec<(ServerId, Write)> {
-    if !setup.certifies_single_blocks() {
+    if !setup.signs() || setup.mixes_certificates() {
         return Vec::new();
     }
     let texts = disks.values().flat_map(Image::values);

@@ -3,7 +3,7 @@
 //! It is unsafe: it takes the membership from any server that believes that it leads, and keeps
 //! asking later leaders for that whole list. `sim::repair` has the current algorithm.
 
-use crate::sim::repair::{Repair, contradicts};
+use crate::sim::repair::{Repair, RepairStage, contradicts};
 use crate::sim::{Action, World};
 use crate::trace::EventId;
 use raftbank_bank::base::{Membership, ServerId};
@@ -13,8 +13,32 @@ use raftbank_bank::server::repair::Damage;
 use raftbank_raft::ChangeRefused;
 
 impl World {
+    /// Returns the stage of a server's repair, which any leader can advance.
+    pub(crate) fn unsafe_repair_stage(&self, id: ServerId) -> Option<RepairStage> {
+        let repair = self.repairs.get(&id)?;
+        let leader = self.leader().map(|leader| self.running_server(leader));
+        let is_voter = leader.is_some_and(|leader| leader.raft().membership().is_voter(id));
+        match (repair.order.step, &repair.damage, repair.order.rejoin) {
+            (Step::Requested, Some(Damage::StateLost), _) if leader.is_some() => {
+                Some(RepairStage::Leaving)
+            }
+            (Step::Requested, ..) => Some(RepairStage::NeedsLeader),
+            (.., None) => None,
+            _ if is_voter => Some(RepairStage::Promoting),
+            _ => Some(RepairStage::Learning),
+        }
+    }
+
+    /// Updates the repair state from a server's disk. A server that starts replaces any order.
+    pub(crate) fn sync_unsafe_repair_state(&mut self, id: ServerId, cause: Option<EventId>) {
+        let order = self.active_order(id);
+        let order =
+            if self.server(id).is_some() { order.and_then(Order::after_start) } else { order };
+        self.track_repair(id, order, cause);
+    }
+
     /// Takes the next step of each repair that can proceed.
-    pub(crate) fn advance_revision_2_repairs(&mut self) {
+    pub(crate) fn advance_unsafe_repairs(&mut self) {
         for id in self.repairs.keys().copied().collect::<Vec<_>>() {
             let Repair { order, cause, .. } = self.repairs[&id];
             let actions = match (order.step, order.rejoin) {
