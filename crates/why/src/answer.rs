@@ -152,9 +152,8 @@ struct MergeTemplate {
 /// A stretch of time that a request spent in one place, such as the leader's queue.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Leg {
-    /// The request's location: `client`, `channel`, `mempool`, `mining`, `replication`, `reply`, …
-    /// A balance check has `election`, `commit`, `disk`, `confirmation` and `apply` at its server.
-    pub part: &'static str,
+    #[serde(rename = "part")]
+    pub kind: LegKind,
     pub took: Span,
     /// Whether the request is still in this leg.
     pub under_way: bool,
@@ -162,6 +161,62 @@ pub struct Leg {
     pub text: String,
     /// The events that started and ended the leg.
     pub moments: Vec<EventId>,
+}
+
+/// The place of a request during a [`Leg`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(into = "&'static str")]
+pub enum LegKind {
+    /// At its client, between attempts.
+    Client,
+    /// On the way to a server.
+    Channel,
+    /// At a server that knew no leader. This is part of the time of `Channel`.
+    Held,
+    /// In the leader's queue.
+    Mempool,
+    /// In a block that is being mined.
+    Mining,
+    /// In a block that is being replicated.
+    Replication,
+    /// A balance check waits for a leader.
+    Election,
+    /// A balance check waits for the leader's first commit.
+    Commit,
+    /// A balance check waits for its server's disk.
+    Disk,
+    /// A balance check waits for a majority to confirm the leader.
+    Confirmation,
+    /// A balance check waits for its server to apply blocks.
+    Apply,
+    /// On the way back to its client.
+    Reply,
+}
+
+impl LegKind {
+    /// Returns the name in text and in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Client => "client",
+            Self::Channel => "channel",
+            Self::Held => "held",
+            Self::Mempool => "mempool",
+            Self::Mining => "mining",
+            Self::Replication => "replication",
+            Self::Election => "election",
+            Self::Commit => "commit",
+            Self::Disk => "disk",
+            Self::Confirmation => "confirmation",
+            Self::Apply => "apply",
+            Self::Reply => "reply",
+        }
+    }
+}
+
+impl From<LegKind> for &'static str {
+    fn from(kind: LegKind) -> Self {
+        kind.name()
+    }
 }
 
 impl Answer {
@@ -383,7 +438,7 @@ impl fmt::Display for Answer {
         self.reasons.iter().try_for_each(|reason| reason.write(f, 1))?;
         for leg in &self.path {
             let yet = if leg.under_way { " so far" } else { "" };
-            write!(f, "\n  {} {}{yet}: {}", leg.part, took(leg.took), leg.text)?;
+            write!(f, "\n  {} {}{yet}: {}", leg.kind.name(), took(leg.took), leg.text)?;
             moments(f, &leg.moments)?;
         }
         if let Some(forgotten) = &self.forgotten {

@@ -87,7 +87,7 @@ mod tracked_message;
 mod vote;
 mod words;
 
-pub use answer::{Answer, Claim, Leg, Reason, Remedy, Stage};
+pub use answer::{Answer, Claim, Leg, LegKind, Reason, Remedy, Stage};
 pub use block::will_or_may;
 pub use delivery::{Decision, Delivery, DeliveryOutcome, Handling, delivery};
 pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};

@@ -7,6 +7,7 @@
 use super::context::{ExplainContext, has_block, reported};
 use super::tracked_message::TrackedMessage;
 use super::{Leg, holds_request, read};
+use crate::LegKind;
 use raftbank_bank::bank::{Operation, Outcome, Request, RequestId};
 use raftbank_bank::base::{Endpoint, Index, ServerId, Time};
 use raftbank_bank::chain::Block;
@@ -146,9 +147,9 @@ impl<'a> RequestHistory<'a> {
         let began = leg.moments.first().and_then(|began| context.event(*began));
         let server = began.and_then(|event| context.server(event.what.server()?));
         let queues = |server: &Server| server.mempool().iter().any(|request| request.id == id);
-        match leg.part {
-            "mempool" => server.is_some_and(queues),
-            "replication" => self.mined().is_some_and(|(_, _, block)| {
+        match leg.kind {
+            LegKind::Mempool => server.is_some_and(queues),
+            LegKind::Replication => self.mined().is_some_and(|(_, _, block)| {
                 context.up().any(|server| has_block(server, block))
                     || context.world.nodes().any(|(id, _)| context.has_saved(id, block))
             }),
@@ -181,13 +182,13 @@ impl<'a> RequestHistory<'a> {
         let until = mined.map(|(event, ..)| event);
         let height = mined.map(|(_, _, block)| block.height());
         let began = self.mining_began(who, taken, height, until);
-        legs.push(self.leg("mempool", taken, began, format!("in the queue of {who}")));
+        legs.push(self.leg(LegKind::Mempool, taken, began, format!("in the queue of {who}")));
         let Some(began) = began else { return legs };
-        legs.push(self.leg("mining", began, until, format!("{who} mines its block")));
+        legs.push(self.leg(LegKind::Mining, began, until, format!("{who} mines its block")));
         let Some((mined, _, block)) = mined else { return legs };
         let applied = self.applied().map(|(event, _)| event);
         let text = format!("block {} is replicated to a majority", block.height());
-        legs.push(self.leg("replication", mined, applied, text));
+        legs.push(self.leg(LegKind::Replication, mined, applied, text));
         let Some(applied) = applied else { return legs };
         self.add_reply_leg(applied, &mut legs);
         legs
@@ -208,8 +209,8 @@ impl<'a> RequestHistory<'a> {
             }
         } else if let Some(submitted) = self.submitted() {
             let attempts = count(self.attempts().count(), "attempt");
-            let part = if self.is_in_flight() { "channel" } else { "client" };
-            legs.push(self.leg(part, submitted, None, attempts));
+            let kind = if self.is_in_flight() { LegKind::Channel } else { LegKind::Client };
+            legs.push(self.leg(kind, submitted, None, attempts));
         }
     }
 
@@ -220,10 +221,10 @@ impl<'a> RequestHistory<'a> {
             [] => "to the server".to_owned(),
             relays => format!("through {}", list(relays)),
         } + &origin.held_back;
-        legs.push(self.leg("channel", origin.sent, Some(taken), text));
+        legs.push(self.leg(LegKind::Channel, origin.sent, Some(taken), text));
         for (server, from, to) in origin.held {
             let text = format!("{server} knew no leader; part of the time above");
-            legs.push(self.leg("held", from, Some(to), text));
+            legs.push(self.leg(LegKind::Held, from, Some(to), text));
         }
     }
 
@@ -245,7 +246,7 @@ impl<'a> RequestHistory<'a> {
             1 => format!("the first attempt failed{why}"),
             several => format!("{several} attempts failed{why}"),
         };
-        legs.push(self.leg("client", submitted, Some(sent), text));
+        legs.push(self.leg(LegKind::Client, submitted, Some(sent), text));
     }
 
     /// Adds the leg from a server back to the client.
@@ -255,7 +256,7 @@ impl<'a> RequestHistory<'a> {
             0 | 1 => "back to the client".to_owned(),
             several => format!("back to the client, in {several} replies"),
         } + &self.held_back(answered.and_then(|event| self.context.cause(event)));
-        legs.push(self.leg("reply", from, answered, text));
+        legs.push(self.leg(LegKind::Reply, from, answered, text));
     }
 
     /// Returns the event that started the mining of the request's block.
@@ -321,18 +322,12 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Builds the leg between two events. Without `to`, it is still under way.
-    pub(crate) fn leg(
-        &self,
-        part: &'static str,
-        from: &Event,
-        to: Option<&Event>,
-        text: String,
-    ) -> Leg {
+    pub(crate) fn leg(&self, kind: LegKind, from: &Event, to: Option<&Event>, text: String) -> Leg {
         let end = to.map_or(self.context.now(), |event| event.at);
         // A skipped leg would end before it begins.
         let took = end.since(from.at.min(end));
         let moments = [Some(from.id), to.map(|event| event.id)].into_iter().flatten().collect();
-        Leg { part, took, under_way: to.is_none(), text, moments }
+        Leg { kind, took, under_way: to.is_none(), text, moments }
     }
 }
 

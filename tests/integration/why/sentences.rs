@@ -47,5 +47,5 @@ pub(super) fn assert_says(answer: &Answer, said: &[&str], unsaid: &[&str]) {
 
 /// Returns the names of the legs of a request's path.
 pub(super) fn parts(answer: &Answer) -> Vec<&'static str> {
-    answer.path.iter().map(|leg| leg.part).collect()
+    answer.path.iter().map(|leg| leg.kind.name()).collect()
 }

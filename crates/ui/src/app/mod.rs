@@ -114,11 +114,11 @@ pub fn App() -> Html {
 
     // The rest only lays out the runtime's latest view models.
     let Some(page) = &*shown else { return Html::default() };
-    let view_state = page.state.look;
+    let state = &page.state;
     let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
-    let menu_is_open = view_state.panel == Some(Panel::Menu);
+    let menu_is_open = state.panel == Some(Panel::Menu);
     let menu_is_in_sidebar = page.is_narrow && page.learn.is_none();
-    let is_sharing = view_state.panel == Some(Panel::Share);
+    let is_sharing = state.panel == Some(Panel::Share);
     let tool = match page.tool.clone() {
         Some(Tool::Lab(fragment)) => Some(ToolView::Lab { fragment, is_sharing }),
         Some(Tool::Change(fragment)) => Some(ToolView::Change { fragment, is_sharing }),
@@ -148,7 +148,7 @@ pub fn App() -> Html {
         }
     };
     let is_comparing = page.compare.is_some() || page.race.is_some();
-    let has_workspace = view_state.workspace && !is_comparing;
+    let has_workspace = state.shows_workspace && !is_comparing;
     // One cluster has the picture to itself.
     let is_plain = !has_workspace && !is_comparing && !page.timeline.is_pair;
     let has_steps = page.has_compare_steps();

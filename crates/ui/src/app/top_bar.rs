@@ -25,7 +25,7 @@ fn introduction(servers: usize) -> String {
 }
 
 pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> Html {
-    let view_state = page.state.look;
+    let state = &page.state;
     let liars = &page.settings.liars;
     let shows_bank = page.tool.is_none();
     // On a phone a warning would displace the invitation, and a sandbox says what is amiss in it.
@@ -50,7 +50,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     // The button that leaves a comparison or Learn is named for where it returns to.
     let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
     let way_back = if is_over_lesson { "Lesson" } else { "Bank" };
-    let is_sharing = view_state.panel == Some(Panel::Share);
+    let is_sharing = state.panel == Some(Panel::Share);
     let nav_button = |name: &'static str, class: &'static str, is_active: bool, command| {
         html! { <button {class} aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
     };
@@ -102,7 +102,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                 </button>
             }
             if has_status {
-                { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
+                { status_button(&page.status, state.panel == Some(Panel::Banks), send) }
             }
             <nav aria-label="Main">
                 if is_comparing {

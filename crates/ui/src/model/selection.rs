@@ -122,23 +122,13 @@ impl Default for Pane {
     }
 }
 
-/// The selection, and the parts of the page that are open.
+/// The part of [`UiState`] that the diagram is drawn from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ViewState {
+pub struct DiagramState {
     pub selection: Option<Selection>,
-    pub panel: Option<Panel>,
     /// The client whose payment form is open.
     pub paying: Option<ClientId>,
     pub pane: Pane,
-    /// Whether the workspace is open.
-    pub workspace: bool,
-}
-
-impl ViewState {
-    /// Clears the selection and the payment form, for when another run is shown.
-    pub(crate) fn for_new_run(self) -> Self {
-        Self { pane: self.pane, workspace: self.workspace, panel: self.panel, ..Self::default() }
-    }
 }
 
 /// Highlights in the diagram: the subject of a lesson step, the goal of a challenge, or the
@@ -173,8 +163,12 @@ impl Emphasis {
 /// All user-interface state that view models are built from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UiState {
-    /// The selection and the open panels.
-    pub look: ViewState,
+    pub selection: Option<Selection>,
+    pub panel: Option<Panel>,
+    /// The client whose payment form is open.
+    pub paying: Option<ClientId>,
+    pub pane: Pane,
+    pub shows_workspace: bool,
     pub emphasis: Emphasis,
     /// The size class of the screen.
     pub form: ScreenSize,
@@ -194,12 +188,18 @@ pub struct UiState {
 }
 
 impl UiState {
+    pub(crate) fn diagram(&self) -> DiagramState {
+        DiagramState { selection: self.selection, paying: self.paying, pane: self.pane }
+    }
+
     /// Keeps the layout and clears everything that refers to the run, for when another run is
     /// shown.
     pub(crate) fn for_new_run(self) -> Self {
         Self {
             form: self.form,
-            look: self.look.for_new_run(),
+            panel: self.panel,
+            pane: self.pane,
+            shows_workspace: self.shows_workspace,
             dock: self.dock.for_new_run(),
             strip: self.strip.rewound(),
             hand_in: self.hand_in,

@@ -4,6 +4,7 @@ use super::delay::last_arrival;
 use super::phases;
 use super::visit::{End, Visit, departure, pending_read, receiver};
 use crate::Leg;
+use crate::LegKind;
 use crate::facts::{Awaited, ReadFact};
 use crate::request_history::RequestHistory;
 use raftbank_bank::base::ServerId;
@@ -38,11 +39,11 @@ pub(crate) fn legs(history: &RequestHistory<'_>) -> Vec<Leg> {
         Some(phases) => legs.extend(phases.into_iter().map(|phase| {
             let text =
                 history.context.describe(ReadFact::Leg { id: history.id, server, phase }).text;
-            history.leg(part(phase.awaited), phase.from, phase.until, text)
+            history.leg(leg_kind(phase.awaited), phase.from, phase.until, text)
         })),
         None => {
             let text = format!("at {server}; the trace cannot tell what it waited for");
-            legs.push(history.leg("confirmation", arrival, left, text));
+            legs.push(history.leg(LegKind::Confirmation, arrival, left, text));
         }
     }
     if let Some(replied) = left {
@@ -52,13 +53,13 @@ pub(crate) fn legs(history: &RequestHistory<'_>) -> Vec<Leg> {
 }
 
 /// Returns the value of [`Leg::part`] for a phase.
-fn part(awaited: Awaited) -> &'static str {
+fn leg_kind(awaited: Awaited) -> LegKind {
     match awaited {
-        Awaited::Leader => "election",
-        Awaited::OwnCommit(_) => "commit",
-        Awaited::Disk(_) => "disk",
-        Awaited::Majority | Awaited::ReadIndex(_) => "confirmation",
-        Awaited::Blocks => "apply",
+        Awaited::Leader => LegKind::Election,
+        Awaited::OwnCommit(_) => LegKind::Commit,
+        Awaited::Disk(_) => LegKind::Disk,
+        Awaited::Majority | Awaited::ReadIndex(_) => LegKind::Confirmation,
+        Awaited::Blocks => LegKind::Apply,
     }
 }
 

@@ -9,7 +9,7 @@ use raftbank_bank::base::ServerId;
 use raftbank_logs::{Moment, Position};
 use raftbank_ui::features::diagram::{ClusterDiagram, LinkMark, LinkState, Motion, figure};
 use raftbank_ui::model::queries::Condition;
-use raftbank_ui::model::selection::{Emphasis, Pane, ViewState};
+use raftbank_ui::model::selection::{DiagramState, Emphasis, Pane};
 use raftbank_ui::text::decimal::tenths;
 use raftbank_ui::text::markup::escaped;
 use raftbank_ui::widgets::entry::{index_text, term_text, term_tint};
@@ -77,8 +77,8 @@ fn lay_out(moment: &Moment, pane: Pane) -> ClusterDiagram {
         server.log = LogView::default();
         server.commit = None;
     }
-    let look = ViewState { pane, ..ViewState::default() };
-    let mut diagram = ClusterDiagram::draw(&view, None, &look, &Emphasis::default(), None);
+    let state = DiagramState { pane, ..DiagramState::default() };
+    let mut diagram = ClusterDiagram::draw(&view, None, &state, &Emphasis::default(), None);
     // A group's background would claim that its servers reach each other, which logs cannot prove.
     diagram.groups.clear();
     for (position, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {

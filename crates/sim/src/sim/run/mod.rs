@@ -98,7 +98,7 @@ pub struct Run {
     /// The number of steps made by the end.
     pub steps: u64,
     /// The view to show when the run is opened.
-    #[serde(default, skip_serializing_if = "InitialView::is_plain")]
+    #[serde(rename = "look", default, skip_serializing_if = "InitialView::is_plain")]
     pub look: InitialView,
     /// The checksum of the run's events.
     #[serde(skip_serializing_if = "Option::is_none")]

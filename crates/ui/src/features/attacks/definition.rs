@@ -12,19 +12,30 @@ use raftbank_bank::server::Server;
 use raftbank_sim::sim::{Action, Simulation, Trick, World};
 use serde::{Deserialize, Serialize};
 
-/// Declares the kinds together with their list, so that none can be left out of it.
+/// Declares the kinds together with their list, so that none can be left out of it. Each has the
+/// name under which it is stored across a reload.
 macro_rules! kinds {
-    ($($kind:ident),+) => {
-        /// A part of the sequence. The names are stored across a reload.
+    ($($kind:ident = $stored:literal),+) => {
+        /// A part of the sequence.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        pub(crate) enum Kind { $($kind),+ }
+        pub(crate) enum Kind { $(#[serde(rename = $stored)] $kind),+ }
 
         /// The order in which *Next* offers the parts.
         pub(crate) const SEQUENCE: &[Kind] = &[$(Kind::$kind),+];
     };
 }
 
-kinds!(Payment, Crash, Partition, Heal, PowerCut, Forgery, Lie, RuleOff, RuleOn);
+kinds!(
+    Payment = "Payment",
+    Crash = "Crash",
+    Partition = "Partition",
+    Heal = "Heal",
+    PowerCut = "PowerCut",
+    Forgery = "Forgery",
+    Lie = "Lie",
+    RuleOff = "RuleOff",
+    RuleOn = "RuleOn"
+);
 
 /// Everything that tells one part from the others.
 pub(super) struct Definition {

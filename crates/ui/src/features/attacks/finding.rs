@@ -64,8 +64,11 @@ pub(crate) enum Finding {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Outcome {
+    #[serde(rename = "Open")]
     Open,
+    #[serde(rename = "Survived")]
     Survived,
+    #[serde(rename = "Lost")]
     Lost,
 }
 

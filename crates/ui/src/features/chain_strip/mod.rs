@@ -146,7 +146,7 @@ impl Strip {
             .for_each(|card| card.pointed = pointed.and_then(|target| card.part(target)));
 
         // The selection names one server's block, and any card of that same block is highlighted.
-        if let Some(Selection::Block(server, index)) = state.look.selection {
+        if let Some(Selection::Block(server, index)) = state.selection {
             for card in strip.all_cards().filter(|card| card.index == index.0) {
                 let own = logs.block_of(server, index);
                 let hash = own.map(|block| BlockCard::new(&block, card.state).hash);
@@ -242,7 +242,7 @@ fn visible_indexes(
         None => (main.logs.lowest().0, main.tip().0 + u64::from(main.mining().is_some())),
     };
     let lowest = lowest.max(u64::from(newest >= cards)).min(newest);
-    let selected = match (state.tampering.as_deref(), state.look.selection) {
+    let selected = match (state.tampering.as_deref(), state.selection) {
         // While tampering, start one block before the edited one if there is room. The block after
         // the last changed one must be in view, because it shows the broken link.
         (Some(edit), _) => {

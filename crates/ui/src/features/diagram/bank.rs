@@ -6,7 +6,7 @@ use super::captions::CaptionText;
 use super::{BlockState, ClientMark, Emphasis, PageContext, SerialNumbers, ServerMark, Tone};
 use crate::features::clients::Account;
 use crate::model::queries::{self, Condition, lies};
-use crate::model::selection::{Selection, ViewState};
+use crate::model::selection::{DiagramState, Selection};
 use crate::model::standing::BankChain;
 use crate::model::standing::logs::Log;
 use raftbank_bank::bank::RequestId;
@@ -61,7 +61,7 @@ impl<'a> BankLayer<'a> {
 
     pub(crate) fn clients(
         &self,
-        view_state: &ViewState,
+        diagram_state: &DiagramState,
         emphasis: &Emphasis,
         page: PageContext,
     ) -> Vec<ClientMark> {
@@ -69,7 +69,7 @@ impl<'a> BankLayer<'a> {
             return Vec::new();
         }
         let ids = self.simulation.world().clients().map(|client| client.id());
-        ids.map(|id| client(self.simulation, id, view_state, emphasis, page)).collect()
+        ids.map(|id| client(self.simulation, id, diagram_state, emphasis, page)).collect()
     }
 
     pub(crate) fn is_mining(&self, id: ServerId) -> bool {
@@ -104,9 +104,9 @@ impl<'a> BankLayer<'a> {
     }
 
     /// Marks the blocks that are disputed or hold the selected payment.
-    pub(crate) fn mark_blocks(&self, server: &mut ServerMark, view_state: &ViewState) {
+    pub(crate) fn mark_blocks(&self, server: &mut ServerMark, diagram_state: &DiagramState) {
         let world = self.simulation.world();
-        let is_request_selected = matches!(view_state.selection, Some(Selection::Request(_)));
+        let is_request_selected = matches!(diagram_state.selection, Some(Selection::Request(_)));
         if !is_request_selected && self.disputed.is_empty() {
             return;
         }
@@ -114,7 +114,7 @@ impl<'a> BankLayer<'a> {
         let log = Log::of(server.id, node);
         for mark in &mut server.blocks {
             if let Some(block) = log.at(Index(mark.height), &world.setup().genesis, None).block() {
-                if let Some(Selection::Request(id)) = view_state.selection {
+                if let Some(Selection::Request(id)) = diagram_state.selection {
                     mark.is_selected |= raftbank_why::holds_request(world, &block, id);
                 }
                 mark.is_broken |= self.disputed.contains(&&block);
@@ -170,15 +170,15 @@ pub(crate) fn mark_tampered(server: &mut ServerMark, emphasis: &Emphasis) -> Opt
 fn client(
     simulation: &Simulation,
     id: ClientId,
-    view_state: &ViewState,
+    diagram_state: &DiagramState,
     emphasis: &Emphasis,
     page: PageContext,
 ) -> ClientMark {
     let account = Account::of(simulation, id);
-    let selected = match view_state.selection {
+    let selected = match diagram_state.selection {
         Some(Selection::Client(client)) => Some(client),
         Some(Selection::Request(request)) => Some(request.client),
-        _ => view_state.paying,
+        _ => diagram_state.paying,
     };
     ClientMark {
         id,

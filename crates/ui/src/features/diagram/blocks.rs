@@ -1,7 +1,7 @@
 //! Chooses which blocks each server's disk shows, and compares them with the committed chain.
 
 use super::{BlockMark, BlockState};
-use crate::model::selection::{Selection, ViewState};
+use crate::model::selection::{DiagramState, Selection};
 use raftbank_bank::base::Index;
 use raftbank_view::{ClusterView, Entry, ServerView, Slot, Status};
 use std::ops::RangeInclusive;
@@ -25,7 +25,7 @@ pub(crate) fn block(
     view: &ClusterView,
     server: &ServerView,
     index: Index,
-    view_state: &ViewState,
+    diagram_state: &DiagramState,
 ) -> BlockMark {
     let own = server.log.entry(index);
     let state = match server.log.slot(index) {
@@ -51,7 +51,7 @@ pub(crate) fn block(
         height: index.0,
         term: shown.map_or(0, |entry| entry.term.0),
         state,
-        is_selected: view_state.selection == Some(Selection::Block(server.id, index)),
+        is_selected: diagram_state.selection == Some(Selection::Block(server.id, index)),
         is_broken: (is_loose && state != BlockState::Missing)
             || (state == BlockState::Open && own.is_some_and(is_claimed)),
     }

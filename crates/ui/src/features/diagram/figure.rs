@@ -9,7 +9,7 @@ use super::symbols::{Sign, signs};
 use super::text_width::width;
 use super::{ClusterDiagram, Emphasis, Motion, draw};
 use crate::model::queries::{most_advanced, term_tint};
-use crate::model::selection::{Pane, ViewState};
+use crate::model::selection::{DiagramState, Pane};
 use crate::text::decimal::tenths;
 use crate::text::markup::escaped;
 use raftbank_sim::sim::Simulation;
@@ -31,7 +31,7 @@ const EDGE: f64 = 24.0;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figure {
     /// The figure's size and the selection.
-    pub look: ViewState,
+    pub state: DiagramState,
     /// The servers and clients to highlight.
     pub emphasis: Emphasis,
     /// Whether a legend is drawn.
@@ -43,7 +43,7 @@ pub struct Figure {
 impl Figure {
     /// Renders the simulation's current moment.
     pub fn svg(&self, simulation: &Simulation) -> String {
-        let (width_px, height_px) = (self.look.pane.width, self.look.pane.height);
+        let (width_px, height_px) = (self.state.pane.width, self.state.pane.height);
         let (middle, room) = (f64::from(width_px) / 2.0, f64::from(width_px) - 2.0 * EDGE);
 
         // The legend lists what the diagram shows, and takes room from it. So the diagram is built
@@ -88,10 +88,10 @@ impl Figure {
     /// Builds the diagram and its messages, leaving `below` pixels free at the bottom. Crosses for
     /// lost messages are omitted, because they only make sense in an animation.
     fn diagram(&self, simulation: &Simulation, below: f64) -> (ClusterDiagram, Motion) {
-        let pane = self.look.pane;
+        let pane = self.state.pane;
         let pane = Pane { height: pane.height.saturating_sub(below as u32), ..pane };
-        let view_state = ViewState { pane, ..self.look };
-        let diagram = ClusterDiagram::of(simulation, &view_state, &self.emphasis, None);
+        let diagram_state = DiagramState { pane, ..self.state };
+        let diagram = ClusterDiagram::of(simulation, &diagram_state, &self.emphasis, None);
         let mut motion = Motion::of(simulation, &diagram);
         motion.marks.retain(|mark| mark.kind != MarkKind::Lost);
         (diagram, motion)

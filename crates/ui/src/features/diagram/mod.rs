@@ -142,8 +142,6 @@ pub struct ServerMark {
     /// The line below its name: its term, its vote or a fault.
     pub note: Option<String>,
     pub caption: Option<Caption>,
-    /// Always `None`. The field remains so that code for earlier releases compiles.
-    pub letter: Option<char>,
     /// The place of the button that brings it back, if it needs one and there is room.
     pub button: Option<Rect>,
     /// A candidate's progress towards a majority, from 0 to 1.

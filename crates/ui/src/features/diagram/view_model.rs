@@ -16,7 +16,7 @@ use super::{
 use crate::model::pointer::Target;
 use crate::model::queries::Condition;
 use crate::model::queries::membership::member_kind;
-use crate::model::selection::{Selection, ViewState};
+use crate::model::selection::{DiagramState, Selection};
 use raftbank_bank::base::Index;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_raft::Role;
@@ -29,17 +29,17 @@ impl ClusterDiagram {
     /// its inputs are unchanged.
     pub fn of(
         simulation: &Simulation,
-        view_state: &ViewState,
+        diagram_state: &DiagramState,
         emphasis: &Emphasis,
         before: Option<&Self>,
     ) -> Self {
-        Self::on_page(simulation, view_state, emphasis, PageContext::default(), before)
+        Self::on_page(simulation, diagram_state, emphasis, PageContext::default(), before)
     }
 
     /// Like [`Self::of`], for a diagram that adapts to the rest of the page.
     pub fn on_page(
         simulation: &Simulation,
-        view_state: &ViewState,
+        diagram_state: &DiagramState,
         emphasis: &Emphasis,
         page: PageContext,
         before: Option<&Self>,
@@ -56,38 +56,39 @@ impl ClusterDiagram {
             windows.flatten().map(Index).collect()
         });
         page.leave_out_hidden(&mut view);
-        let message = view_state.selection.and_then(Selection::message);
+        let message = diagram_state.selection.and_then(Selection::message);
         let flight = message.and_then(|id| simulation.world().flight(id));
         // A selected message highlights its sender and receiver, and dims the others.
         let on_ends =
             flight.map(|flight| Emphasis { lit: vec![flight.from, flight.to], ..emphasis.clone() });
         let emphasis = on_ends.as_ref().unwrap_or(emphasis);
-        Self::build(&view, Some(&bank), view_state, emphasis, page, before)
+        Self::build(&view, Some(&bank), diagram_state, emphasis, page, before)
     }
 
     /// Builds the diagram of any cluster, with or without a bank.
     pub fn draw(
         view: &ClusterView,
         bank: Option<&BankLayer>,
-        view_state: &ViewState,
+        diagram_state: &DiagramState,
         emphasis: &Emphasis,
         before: Option<&Self>,
     ) -> Self {
-        Self::build(view, bank, view_state, emphasis, PageContext::default(), before)
+        Self::build(view, bank, diagram_state, emphasis, PageContext::default(), before)
     }
 
     /// Lays out the diagram, marks each server, and then places the captions.
     fn build(
         view: &ClusterView,
         bank: Option<&BankLayer>,
-        view_state: &ViewState,
+        diagram_state: &DiagramState,
         emphasis: &Emphasis,
         page: PageContext,
         before: Option<&Self>,
     ) -> Self {
         let ids: Vec<ServerId> = view.servers.iter().map(|server| server.id).collect();
         let position = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
-        let clients = bank.map(|bank| bank.clients(view_state, emphasis, page)).unwrap_or_default();
+        let clients =
+            bank.map(|bank| bank.clients(diagram_state, emphasis, page)).unwrap_or_default();
 
         // The diagram refers to servers by their positions, not by their ids.
         let sides = view.groups();
@@ -104,10 +105,10 @@ impl ClusterDiagram {
         let top = view.last_index().max(view.commit_index()).0;
         let term = view.servers.iter().filter_map(|server| server.term).max().unwrap_or_default().0;
         let input = LayoutInput {
-            pane: view_state.pane,
+            pane: diagram_state.pane,
             servers: ids.len(),
             clients: clients.len(),
-            paying: clients.iter().position(|client| Some(client.id) == view_state.paying),
+            paying: clients.iter().position(|client| Some(client.id) == diagram_state.paying),
             digits: match top {
                 0 if bank.is_none() => 0,
                 _ if shows_terms => digits(top).max(1 + digits(term)),
@@ -133,10 +134,10 @@ impl ClusterDiagram {
             let status = bank.and_then(|bank| bank.status(view, own.id));
             let mut status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
             status.member = member_kind(view, own);
-            let mut mark = server(view, own, &status, &layout, view_state, emphasis);
+            let mut mark = server(view, own, &status, &layout, diagram_state, emphasis);
             let indexes = blocks::window(own, layout.sizes.blocks, page.pinned()).map(Index);
             mark.blocks =
-                indexes.map(|index| blocks::block(view, own, index, view_state)).collect();
+                indexes.map(|index| blocks::block(view, own, index, diagram_state)).collect();
 
             // A caption names a fault, or else a role, or else the server's side of a change of
             // members or of a partition.
@@ -156,7 +157,7 @@ impl ClusterDiagram {
                 if !matches!(own.status, Some(Status::Unreadable(_))) {
                     bank.mark_lost_blocks(&mut mark);
                 }
-                bank.mark_blocks(&mut mark, view_state);
+                bank.mark_blocks(&mut mark, diagram_state);
                 if bank.is_mining(own.id) && (!shows_terms || page.shows_mining) {
                     caption = caption.map(while_mining);
                 }
@@ -183,7 +184,7 @@ impl ClusterDiagram {
         });
         let mut diagram = Self {
             clients,
-            links: links(view, &ids, &groups, view_state, bank.filter(|_| page.offers_links)),
+            links: links(view, &ids, &groups, diagram_state, bank.filter(|_| page.offers_links)),
             client_links: Vec::new(),
             link_buttons: Vec::new(),
             votes: votes.filter(|(voter, candidate)| voter != candidate).collect(),
@@ -197,7 +198,7 @@ impl ClusterDiagram {
         if let Some(bank) = bank {
             diagram.connect_clients(bank.world());
         }
-        if page.offers_links && !view_state.pane.is_far {
+        if page.offers_links && !diagram_state.pane.is_far {
             diagram.link_buttons = diagram.place_link_buttons();
             buttons.extend(diagram.link_buttons.iter().map(|button| button.place));
         }
@@ -252,7 +253,7 @@ fn server(
     server: &ServerView,
     status: &ServerStatus,
     layout: &Layout,
-    view_state: &ViewState,
+    diagram_state: &DiagramState,
     emphasis: &Emphasis,
 ) -> ServerMark {
     let (id, condition) = (server.id, Condition::from_status(status));
@@ -266,12 +267,11 @@ fn server(
         term: server.term.unwrap_or_default().0,
         commit: server.commit.unwrap_or_default().0,
         note: note(view, server, condition, &layout.sizes).filter(|_| !emphasis.is_without_terms),
-        letter: None,
         button: None,
         caption: None,
         won: (condition == Condition::Candidate).then(|| won.unwrap_or_default().min(1.0)),
         blocks: Vec::new(),
-        is_selected: view_state.selection == Some(Selection::Server(id)),
+        is_selected: diagram_state.selection == Some(Selection::Server(id)),
         is_dimmed: emphasis.dims(Endpoint::Server(id)),
         differs: emphasis.servers_that_differ.contains(&id),
         goal: emphasis.goal.filter(|(goal, _)| *goal == id).map(|(_, reached)| reached),
@@ -331,7 +331,7 @@ fn links(
     view: &ClusterView,
     ids: &[ServerId],
     groups: &[Vec<usize>],
-    view_state: &ViewState,
+    diagram_state: &DiagramState,
     challenge: Option<&BankLayer>,
 ) -> Vec<LinkMark> {
     let way = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
@@ -344,7 +344,8 @@ fn links(
         for other in one + 1..ids.len() {
             let ways = [way(one, other), way(other, one)];
             let link = Selection::link(ids[one], ids[other]);
-            let is_selected = [Some(link), Some(link.reversed())].contains(&view_state.selection);
+            let is_selected =
+                [Some(link), Some(link.reversed())].contains(&diagram_state.selection);
             let is_near = groups.iter().any(|group| group.contains(&one) && group.contains(&other));
             let is_offered = challenge.is_some_and(|bank| bank.is_cut(ids[one], ids[other]));
             if is_selected || is_offered || (is_near && ways != [LinkState::Open; 2]) {

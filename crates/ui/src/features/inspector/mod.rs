@@ -33,7 +33,6 @@ pub use crate::model::queries::isolation::rejoin;
 
 use crate::model::command::Command;
 use crate::model::workspace::requests::RequestSummary;
-use crate::text::string_enum;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::LinkSettings;
@@ -44,8 +43,7 @@ use std::sync::Arc;
 /// The view model of the inspector. Sections that do not apply are empty.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inspector {
-    /// The kind of object: `Server`, `Block`.
-    pub kind: &'static str,
+    pub subject: Subject,
     /// The object's name: `S2`.
     pub name: String,
     /// The explanation, in one or two sentences.
@@ -84,19 +82,36 @@ pub struct Inspector {
     pub requests: Vec<Item>,
 }
 
-string_enum! {
-    /// The kind of object that is inspected.
-    enum Subject {
-        Server = "Server",
-        Link = "Link",
-        Message = "Message",
-        Client = "Client",
-        Payment = "Payment",
-        Block = "Block",
-        Invariant = "Invariant",
-        Moment = "Moment",
-        BalanceCheck = "Balance check",
-        Answer = "Why?",
+/// The kind of object that is inspected.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Subject {
+    #[default]
+    Server,
+    Link,
+    Message,
+    Client,
+    Payment,
+    Block,
+    Invariant,
+    Moment,
+    BalanceCheck,
+    Answer,
+}
+
+impl Subject {
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Server => "Server",
+            Self::Link => "Link",
+            Self::Message => "Message",
+            Self::Client => "Client",
+            Self::Payment => "Payment",
+            Self::Block => "Block",
+            Self::Invariant => "Invariant",
+            Self::Moment => "Moment",
+            Self::BalanceCheck => "Balance check",
+            Self::Answer => "Why?",
+        }
     }
 }
 
@@ -114,20 +129,8 @@ pub struct Fact {
     pub what: &'static str,
     pub at: Option<Moment>,
     pub value: String,
-}
-
-string_enum! {
-    /// The label of a [`Fact`] whose value is a hash.
-    enum HashLabel {
-        Own = "Hash",
-        Parent = "Parent",
-    }
-}
-
-impl Fact {
-    fn is_hash(&self) -> bool {
-        HashLabel::parse(self.what).is_some()
-    }
+    /// Whether the value is a hash, which gets a fixed-width font.
+    pub is_hash: bool,
 }
 
 /// A table of two conflicting blocks: a name for each, and labelled rows with both values.
@@ -241,10 +244,6 @@ pub struct Item {
 }
 
 impl Inspector {
-    fn subject(&self) -> Option<Subject> {
-        Subject::parse(self.kind)
-    }
-
     /// Returns the server that is inspected, if the subject is one.
     pub(crate) fn server(&self) -> Option<ServerId> {
         self.disk.as_ref().map(|(server, _)| *server)
@@ -252,7 +251,7 @@ impl Inspector {
 
     /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
     pub(crate) fn needs_sidebar(&self) -> bool {
-        self.subject() == Some(Subject::Message)
+        self.subject == Subject::Message
     }
 
     /// Removes the actions that `allows` rejects.
@@ -276,8 +275,8 @@ impl Inspector {
     }
 
     /// Creates an inspector with only a title and an explanation.
-    fn only(kind: Subject, name: impl Into<String>, explanation: impl Into<String>) -> Self {
-        Self { kind: kind.as_str(), name: name.into(), say: explanation.into(), ..Self::default() }
+    fn only(subject: Subject, name: impl Into<String>, explanation: impl Into<String>) -> Self {
+        Self { subject, name: name.into(), say: explanation.into(), ..Self::default() }
     }
 }
 

@@ -7,7 +7,7 @@
 use super::Inspector;
 use super::paper::{CheckState, Field, InPaper};
 use crate::model::queries::leader_id;
-use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::selection::{Selection, UiState};
 use crate::testing::{act, fresh, run_ms};
 use raftbank_bank::base::{Endpoint, Map, Rule, Rules, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
@@ -19,9 +19,12 @@ use raftbank_why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
 use test_effort::effort;
 
 fn inspect(simulation: &Simulation, selection: Selection) -> Inspector {
-    let view_state = ViewState { selection: Some(selection), ..ViewState::default() };
-    Inspector::of(simulation, &UiState { look: view_state, ..UiState::default() }, &|_| None)
-        .expect("it is selected")
+    Inspector::of(
+        simulation,
+        &UiState { selection: Some(selection), ..UiState::default() },
+        &|_| None,
+    )
+    .expect("it is selected")
 }
 
 fn raft(packet: &Packet) -> Option<&Message<Block>> {

@@ -116,7 +116,7 @@ mod tests {
     fn the_inspector_lists_the_newest_transactions_as_they_are_stored() {
         let (bank, server) = bank();
         let mut state = UiState::default();
-        state.look.selection = Some(Selection::Server(server));
+        state.selection = Some(Selection::Server(server));
         let disk = disk(bank.world(), server);
         let edited = |key: &str| {
             let (_, text) = disk.iter().find(|(its, _)| its == key)?;

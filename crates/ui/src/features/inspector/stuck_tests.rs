@@ -4,7 +4,7 @@
 use super::Inspector;
 use crate::model::command::Command;
 use crate::model::queries::{can_talk, leader_id, voters_reached, votes_needed};
-use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::selection::{Selection, UiState};
 use crate::testing::{act, new_simulation, run_ms};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::ServerId;
@@ -80,9 +80,8 @@ fn is_stuck(world: &World, id: RequestId) -> bool {
 
 fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str) {
     let world = simulation.world();
-    let view_state =
-        ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
-    let watch = UiState { look: view_state, ..UiState::default() };
+    let selection = Some(Selection::Request(request));
+    let watch = UiState { selection, ..UiState::default() };
     let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
     // A retry may reach another server of the leader's group.
     let is_first = state(world, request).attempts == 1;
@@ -124,7 +123,7 @@ fn a_block_that_may_still_win_gets_a_conditional_prediction() {
                     continue;
                 }
                 let mut watch = crate::model::selection::UiState::default();
-                watch.look.selection =
+                watch.selection =
                     Some(crate::model::selection::Selection::Block(server.id(), index));
                 let inspector =
                     super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");

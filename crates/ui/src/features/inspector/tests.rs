@@ -4,7 +4,7 @@
 use super::{Inspector, Moment};
 use crate::model::command::Command;
 use crate::model::queries::{leader, members, votes_needed};
-use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::text::prose::number;
 use crate::text::time::format_exact;
 use raftbank_bank::bank::RequestId;
@@ -58,10 +58,10 @@ fn inspect_run(seed: u64) -> Set<&'static str> {
         let mut tried = Vec::new();
         for watch in everything(simulation.world()) {
             let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
-            kinds.insert(inspector.kind);
+            kinds.insert(inspector.subject.title());
             let wrong = wrong(simulation, &watch, &inspector, &mut tried);
             let now = simulation.world().now();
-            let asked = (watch.look.selection, watch.why);
+            let asked = (watch.selection, watch.why);
             assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {inspector:#?}");
         }
         if is_over {
@@ -93,10 +93,7 @@ fn everything(world: &World) -> Vec<UiState> {
         let ids = requests.into_iter().rev().take(4).map(|state| state.request.id);
         selections.extend(ids.chain([RequestId { client, seq: 999 }]).map(Selection::Request));
     }
-    let select = |selection| UiState {
-        look: ViewState { selection: Some(selection), ..ViewState::default() },
-        ..UiState::default()
-    };
+    let select = |selection| UiState { selection: Some(selection), ..UiState::default() };
     let mut questions = vec![Question::NoLeader];
     questions.extend(servers.iter().map(|id| Question::Server(*id)));
     let voter = |id: &ServerId| Question::Vote { voter: *id, candidate: servers[0] };
@@ -118,7 +115,7 @@ fn wrong(
         .or_else(|| moments(inspector).find_map(|moment| dead_link(trace, moment)))
         .or_else(|| refused(world, inspector, tried))
         .or_else(|| contradicts_itself(inspector))
-        .or_else(|| match watch.look.selection? {
+        .or_else(|| match watch.selection? {
             Selection::Server(id) => untrue_of_server(world, id, &inspector.say),
             Selection::Request(id) => untrue_of_request(world, id, inspector),
             _ => None,
@@ -270,7 +267,7 @@ fn a_cut_link_across_a_partition_still_offers_to_heal() {
         let bank =
             crate::testing::play(&format!("cluster servers=3; partition S1 | S2 S3; {cuts}"));
         let mut state = UiState::default();
-        state.look.selection = Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap()));
+        state.selection = Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap()));
         let inspector = Inspector::of(bank.shown(), &state, &|_| None).unwrap();
         let best = inspector.deeds.iter().find(|button| button.is_best).unwrap();
         assert_eq!(best.does, [Command::Act(Action::Heal)], "{cuts}");

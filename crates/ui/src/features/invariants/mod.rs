@@ -55,9 +55,10 @@ impl Page {
 
     fn in_lesson(bank: &Branches, emphasis: &Emphasis, context: PageContext) -> Self {
         let mut state = UiState::default();
-        state.look.pane = Pane::new(928, 424);
+        state.pane = Pane::new(928, 424);
         state.strip.room = (928, 596);
-        let diagram = ClusterDiagram::on_page(bank.shown(), &state.look, emphasis, context, None);
+        let diagram =
+            ClusterDiagram::on_page(bank.shown(), &state.diagram(), emphasis, context, None);
         Self {
             headline: Headline::of(bank.shown().world()),
             tracker: (*Follower::default().updated(bank)).clone(),

@@ -38,7 +38,7 @@ fn descriptions(simulation: &Simulation) -> [String; 5] {
     let id = RequestId { client: alice(), seq: 1 };
     let world = simulation.world();
     let mut state = UiState::default();
-    state.look.selection = Some(Selection::Request(id));
+    state.selection = Some(Selection::Request(id));
     let tracker = Tracker::of(simulation, id).expect("Alice remembers it");
     [
         raftbank_why::answer(world, simulation.trace(), &Question::Request(id)).to_string(),

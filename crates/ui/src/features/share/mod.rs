@@ -19,7 +19,7 @@ pub use crate::text::prose::bytes;
 
 use crate::features::diagram::figure::Figure;
 use crate::features::sidebar::{Notice, Title, Tone};
-use crate::model::selection::{Emphasis, Pane, ViewState};
+use crate::model::selection::{DiagramState, Emphasis, Pane};
 use crate::platform::address::{self, Display, EmbedParts, LinkTarget};
 use crate::text::markup::escaped;
 use crate::text::time::format_time;
@@ -274,8 +274,8 @@ impl Preview {
         let sidebar_width = sidebar.as_ref().map_or(0, |sidebar| sidebar.width);
         let timeline_height = if has_clock { TIMELINE_HEIGHT } else { 0 };
         let diagram = Pane::new(width - sidebar_width, height.saturating_sub(timeline_height));
-        let look = ViewState { pane: diagram, ..ViewState::default() };
-        let picture = Figure { look, ..Figure::default() }.svg(shown).into();
+        let state = DiagramState { pane: diagram, ..DiagramState::default() };
+        let picture = Figure { state, ..Figure::default() }.svg(shown).into();
         Self { title: title.to_owned(), width, height, picture, has_clock, sidebar }
     }
 
@@ -307,7 +307,7 @@ impl ShareOptions {
         let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
         let pane = Pane::new(width, height).enlarged(laid_out);
         Figure {
-            look: ViewState { pane, ..ViewState::default() },
+            state: DiagramState { pane, ..DiagramState::default() },
             emphasis: Emphasis { is_without_clients: !self.has_clients, ..Emphasis::default() },
             has_key: self.has_key,
             caption: if self.has_caption { headline.to_owned() } else { String::new() },

@@ -5,7 +5,7 @@ use crate::features::diagram::Emphasis;
 use crate::features::diagram::figure::Figure;
 use crate::features::inspector::{Cause, Inspector};
 use crate::model::queries::action_text;
-use crate::model::selection::{Pane, ViewState};
+use crate::model::selection::{DiagramState, Pane};
 use crate::model::workspace::requests::{RequestSummary, refused_requests};
 use crate::text::time::{format_exact, format_time};
 use crate::text::typeset::typeset;
@@ -60,19 +60,19 @@ impl Printout {
     /// otherwise repeats the sidebar's `headline`.
     pub fn of(
         branches: &Branches,
-        look: &ViewState,
+        state: &DiagramState,
         headline: &str,
         inspector: Option<&Inspector>,
     ) -> Self {
         let shown = branches.shown();
         let world = shown.world();
-        let look = ViewState { pane: PANE, paying: None, ..*look };
+        let state = DiagramState { pane: PANE, paying: None, ..*state };
         let causes = inspector.map_or(&[][..], |inspector| &inspector.causes);
         let led_here = match causes {
             [] => marks(branches),
             causes => causes.iter().map(describe_cause).collect(),
         };
-        let picture = Figure { look, has_key: true, ..Figure::default() }.svg(shown).into();
+        let picture = Figure { state, has_key: true, ..Figure::default() }.svg(shown).into();
         Self {
             about: format!("At {}, seed {}", format_time(world.now()), world.seed()),
             says: inspector.map_or(headline, |inspector| &inspector.say).to_owned(),
@@ -120,8 +120,8 @@ fn step_figure(
     // terms.
     let emphasis =
         Emphasis { lit: step.spotlight.clone(), is_about_raft: true, ..Emphasis::default() };
-    let look = ViewState { pane: SMALL_PANE, ..ViewState::default() };
-    let figure = Figure { look, emphasis, ..Figure::default() };
+    let state = DiagramState { pane: SMALL_PANE, ..DiagramState::default() };
+    let figure = Figure { state, emphasis, ..Figure::default() };
     let asks = step.question.as_ref().map(|question| {
         let because = question.answers[question.right].because.as_deref().unwrap_or_default();
         Quiz {

@@ -3,7 +3,7 @@
 use super::print::Printout;
 use super::*;
 use crate::features::workspace::testing::{Bank, act, advance, from_history};
-use crate::model::selection::{Pane, ViewState};
+use crate::model::selection::{DiagramState, Pane};
 use crate::platform::address::EmbedParts;
 use raftbank_bank::base::Rule;
 use raftbank_scenario::{Scenario, library, prepare_lesson_exactly};
@@ -117,7 +117,7 @@ fn a_preview_fits_its_pane() {
 fn a_printed_moment_lists_the_events_before_it() {
     let mut bank = bank();
     look_at(&mut bank, Time(2_000_001));
-    let printout = Printout::of(&bank, &ViewState::default(), "S2 is cut off.", None);
+    let printout = Printout::of(&bank, &DiagramState::default(), "S2 is cut off.", None);
     assert_eq!([&*printout.about, &*printout.says], ["At 2.000 s, seed 42", "S2 is cut off."]);
     let (when, what) = printout.led_here.last().expect("something happened");
     assert!(when == "2.000 s" && what.contains("S2"), "{when}: {what}");

@@ -5,7 +5,7 @@
 //! [`ViewModel::of`]. One or two views are open at a time, and only their models are built.
 //!
 //! The views share the page's selection
-//! ([`ViewState::selection`](crate::model::selection::ViewState)) and the visible time range
+//! ([`UiState::selection`](crate::model::selection::UiState)) and the visible time range
 //! ([`axis`]). The workspace's own state is `UiState::dock`.
 
 pub mod axis;
@@ -50,7 +50,7 @@ pub enum ViewModel {
 impl ViewModel {
     /// Builds the view model of a tab for the displayed moment.
     pub fn of(tab: Tab, branches: &Branches, state: &selection::UiState) -> Self {
-        let (shown, selection) = (branches.shown(), state.look.selection);
+        let (shown, selection) = (branches.shown(), state.selection);
         match tab {
             Tab::Ledger => {
                 let ledger = ledger::ledger(branches, state.dock.ledger, selection);

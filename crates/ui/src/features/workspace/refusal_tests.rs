@@ -10,7 +10,7 @@ use super::{charts, follow, history, ledger, links, log, spacetime};
 use crate::features::branches::Comparison;
 use crate::features::inspector::Inspector;
 use crate::features::share::print::Printout;
-use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::workspace::requests::{RequestStatus, pending};
 use crate::testing::at;
 use crate::widgets::Glyph;
@@ -47,7 +47,7 @@ fn struck(amount: u64) -> String {
 
 fn inspect(bank: &Bank, selection: Option<Selection>, question: Option<Question>) -> Inspector {
     let mut state = UiState { why: question, ..UiState::default() };
-    state.look.selection = selection;
+    state.selection = selection;
     Inspector::of(bank.shown(), &state, &|_| None).expect("it is inspected")
 }
 
@@ -57,7 +57,8 @@ fn follow_marks_refused_and_pending_payments() {
     for bank in [answered(10), answered(150), answered(500), paying(10, 50)] {
         let view = follow::view_model::view(bank.shown(), follow::FollowState::default());
         let (request, chart) = (&view.requests[0], view.way.expect("it is followed"));
-        let last = chart.rows.last().and_then(|row| row.bars.last()).map(|bar| bar.kind);
+        let last =
+            chart.rows.last().and_then(|row| row.bars.last()).map(|bar| bar.activity.class());
         let (glyph, commit) =
             (request.summary.status.glyph(), chart.committed.map(|(_, text)| text));
         text += &format!(
@@ -115,7 +116,13 @@ fn no_moment_of_a_refused_payment_looks_paid() {
             assert!(cells.all(|(_, cell)| !cell.contains("payment-mark")), "Ledger after {ms} ms");
             let chart = follow::view_model::view(bank.shown(), Default::default()).way.unwrap();
             assert!(chart.committed.is_none_or(|(_, text)| text.starts_with("refusal")));
-            assert!(chart.rows.iter().flat_map(|row| &row.bars).all(|bar| bar.kind != "answered"));
+            assert!(
+                chart
+                    .rows
+                    .iter()
+                    .flat_map(|row| &row.bars)
+                    .all(|bar| bar.activity.class() != "answered")
+            );
             advance(&mut bank, 3);
         }
         assert_eq!(pending(bank.shown().world()), 0);
@@ -266,7 +273,7 @@ fn branches_differ_by_a_refusal() {
 fn a_printout_lists_a_refusal() {
     for amount in TOO_MUCH {
         let bank = answered(amount);
-        let events = Printout::of(&bank, &ViewState::default(), "", None).led_here;
+        let events = Printout::of(&bank, &DiagramState::default(), "", None).led_here;
         let last = events.last().map(|(_, text)| text.clone());
         assert_eq!(last, Some(format!("Alice: {amount} to Bob, {REFUSED}.")));
     }

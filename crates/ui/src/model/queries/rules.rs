@@ -9,14 +9,9 @@ pub fn label(rule: Rule) -> &'static str {
     texts(rule)[0]
 }
 
-/// Returns a short form of [`consequence`].
+/// Says what can go wrong without the rule.
 pub fn risk(rule: Rule) -> &'static str {
     texts(rule)[1]
-}
-
-/// Describes what can go wrong without the rule.
-pub fn consequence(rule: Rule) -> &'static str {
-    texts(rule)[2]
 }
 
 /// Returns the lesson that shows that failure, if the library has one.
@@ -29,87 +24,64 @@ pub(crate) fn are_safe(rules: Rules) -> bool {
     rules.off().all(|rule| Rule::EXTENSIONS.contains(&rule))
 }
 
-fn texts(rule: Rule) -> [&'static str; 3] {
+fn texts(rule: Rule) -> [&'static str; 2] {
     match rule {
         Rule::ElectionRestriction => [
             "Vote only for a chain at least as up to date as yours.",
             "A leader may lack a committed block.",
-            "A leader can lack a committed block and erase it for everybody.",
         ],
         Rule::CommitCurrentTerm => [
             "Count copies only for blocks of your own term.",
             "A committed payment can be replaced.",
-            "A payment that was reported as committed can still be replaced.",
         ],
-        Rule::AppendConsistency => [
-            "Accept a block only if the one before it matches.",
-            "Chains can drift apart.",
-            "A server ends up with a chain that nobody else has.",
-        ],
-        Rule::PersistentVote => [
-            "Save your vote before you send it.",
-            "A server that crashes can vote twice.",
-            "A server that crashes can vote twice, and one term gets two leaders.",
-        ],
-        Rule::PersistentLog => [
-            "Save a block before you acknowledge it.",
-            "A power cut can erase a payment.",
-            "A power cut can erase a payment that the bank reported as committed.",
-        ],
-        Rule::StepDown => [
-            "Step down as soon as you see a higher term.",
-            "An old leader can go on leading.",
-            "An old leader keeps leading beside the new one.",
-        ],
-        Rule::TermIncrease => [
-            "Start a new term when you ask for votes.",
-            "One term can get two leaders.",
-            "A candidate votes a second time in its term, so one term can get two leaders.",
-        ],
+        Rule::AppendConsistency => {
+            ["Accept a block only if the one before it matches.", "Chains can drift apart."]
+        }
+        Rule::PersistentVote => {
+            ["Save your vote before you send it.", "A server that crashes can vote twice."]
+        }
+        Rule::PersistentLog => {
+            ["Save a block before you acknowledge it.", "A power cut can erase a payment."]
+        }
+        Rule::StepDown => {
+            ["Step down as soon as you see a higher term.", "An old leader can go on leading."]
+        }
+        Rule::TermIncrease => {
+            ["Start a new term when you ask for votes.", "One term can get two leaders."]
+        }
         Rule::ReadConfirmation => [
             "Ask a majority if you still lead before you report a balance.",
             "A balance can be out of date.",
-            "An old leader reports balances that are out of date.",
         ],
-        Rule::ExactlyOnce => [
-            "Pay each request once, however often it arrives.",
-            "A payment can be paid twice.",
-            "A payment that is sent again is paid again.",
-        ],
+        Rule::ExactlyOnce => {
+            ["Pay each request once, however often it arrives.", "A payment can be paid twice."]
+        }
         Rule::ReceiptsInLog => [
             "Write a refusal into a block before you tell anybody.",
             "A refused payment can still go through.",
-            "A payment that was refused can still go through later.",
         ],
         Rule::Verification => [
             "Check every block before you accept it (not part of Raft).",
             "A block that was changed can get in.",
-            "A block that was changed on its way gets into the chain.",
         ],
         Rule::JointConsensus => [
             "When members change, ask a majority of the old and of the new ones.",
             "Two groups can both be the majority.",
-            "Two groups can both think that they are the majority.",
         ],
         Rule::PreVote => [
             "Ask if you could win before you start a term (an extension).",
             "A server that returns can unseat the leader.",
-            "A server that comes back pushes out a leader that works.",
         ],
         Rule::CheckQuorum => [
             "Stop leading when no majority answers (an extension).",
             "An isolated leader keeps leading.",
-            "Everybody waits for a leader that can’t hear them.",
         ],
-        Rule::OpeningBlock => [
-            "Start your term with a block of your own.",
-            "Older payments can wait for a new one.",
-            "Older payments wait until somebody makes a new one.",
-        ],
+        Rule::OpeningBlock => {
+            ["Start your term with a block of your own.", "Older payments can wait for a new one."]
+        }
         Rule::Signatures => [
             "Sign every payment, vote, block and answer (not part of Raft).",
             "A lie can’t be proved.",
-            "A server can lie, and nobody can prove it.",
         ],
     }
 }

@@ -70,9 +70,6 @@ pub struct Tampering {
     pub chosen: usize,
     /// The predicted reaction to a restart, and the server's last index when it was predicted.
     pub forecast: Option<(Index, Option<Reaction>)>,
-    #[doc(hidden)]
-    #[deprecated(note = "always false: tampering no longer changes whether the run is paused")]
-    pub was_playing: bool,
 }
 
 /// The differences between a tampered copy of the chain and the real one.
@@ -102,7 +99,6 @@ pub enum BlockStatus {
 impl Tampering {
     /// Starts editing a block. Returns `None` unless it has a payment and the server still has its
     /// parent.
-    #[allow(deprecated)]
     pub fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
         let logs = Logs::of(world);
         let log = logs.get(server)?;
@@ -123,7 +119,6 @@ impl Tampering {
             restore: Vec::new(),
             chosen: 0,
             forecast: None,
-            was_playing: false,
         })
     }
 

@@ -2,13 +2,11 @@
 //! or pending payment never looks paid.
 
 use crate::model::queries::refusals;
-use crate::text::string_enum;
 use crate::widgets::Glyph;
 use raftbank_bank::bank::{Operation, Verdict};
 use raftbank_bank::base::Time;
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_sim::sim::World;
-use raftbank_why::Leg;
 
 /// The words for [`Verdict::Stale`], and the advice that goes with them.
 pub(crate) const OUTCOME_UNKNOWN: &str = "outcome unknown";
@@ -99,27 +97,6 @@ impl RequestSummary {
             Operation::Transfer { to, amount } => format!("{amount} to {to}, {status}"),
             Operation::Balance => format!("balance check, {status}"),
         }
-    }
-}
-
-string_enum! {
-    /// The legs of a request's path that the page tells apart. `Held`, in which a server knew no
-    /// leader, is part of the time of `Channel`. `Confirmation` is a leader's check before a read.
-    pub(crate) enum LegKind {
-        Client = "client",
-        Channel = "channel",
-        Held = "held",
-        Mempool = "mempool",
-        Mining = "mining",
-        Replication = "replication",
-        Confirmation = "confirmation",
-        Reply = "reply",
-    }
-}
-
-impl LegKind {
-    pub(crate) fn of(leg: &Leg) -> Option<Self> {
-        Self::parse(leg.part)
     }
 }
 

@@ -156,7 +156,7 @@ impl Controller {
         let Some(plan) = &run.attacks.plan else { return false };
         let is_covered = self.navigation.tool.is_some()
             || self.is_learning()
-            || (plan.kind == Kind::Forgery && self.screen.state.look.panel.is_some());
+            || (plan.kind == Kind::Forgery && self.screen.state.panel.is_some());
         let is_held = self.waits_for_play() && plan.is_still();
         self.attacker().is_some() && self.may_attack() && !is_covered && !is_held
     }

@@ -52,7 +52,7 @@ impl Controller {
         match outcome {
             Ok(()) => commands.into_iter().for_each(|command| drop(self.execute(command))),
             Err(error) => {
-                self.screen.state.look.panel = None;
+                self.screen.state.panel = None;
                 self.screen.backup = Backup::Refused { why: error.to_string(), commands };
                 if let Some(question) = self.backup_question() {
                     let reason = question.explanation.unwrap_or_default();

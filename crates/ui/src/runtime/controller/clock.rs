@@ -77,8 +77,8 @@ impl Controller {
     /// Whether only the diagram and the clock change. The inspector and the workspace show heartbeats
     /// and timers too, and a second bank beside this one need not be calm.
     pub(crate) fn is_calm(&self) -> bool {
-        let view_state = &self.screen.state.look;
-        let shows_details = view_state.selection.is_some() || view_state.workspace;
+        let state = &self.screen.state;
+        let shows_details = state.selection.is_some() || state.shows_workspace;
         let shows_two_banks = self.is_diagram_replaced() || self.branches().compared().is_some();
         self.clock.rest.has_result() && !shows_details && !shows_two_banks
     }
@@ -104,7 +104,7 @@ impl Controller {
         // apply in Compare, where Bitcoin's side has its result many blocks after Raft's.
         let has_result = self.clock.rest.has_result() && !self.is_diagram_replaced();
         let reasons = [
-            (Owner::Share, state.look.panel == Some(Panel::Share)),
+            (Owner::Share, state.panel == Some(Panel::Share)),
             (Owner::Tamper, state.tampering.as_ref().is_some_and(|edit| edit.holds_clock(world))),
             (Owner::Past, is_in_past),
             (Owner::Search, self.is_searching()),

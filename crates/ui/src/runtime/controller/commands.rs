@@ -82,8 +82,8 @@ impl Controller {
             }
             Command::Select(selection) => self.select(selection),
             Command::ServerMenu(command) => self.server_menu_command(command),
-            Command::Pay(client) => self.screen.state.look.paying = client,
-            Command::Pane(pane) => self.screen.state.look.pane = pane,
+            Command::Pay(client) => self.screen.state.paying = client,
+            Command::Pane(pane) => self.screen.state.pane = pane,
             Command::Blocks(index) => self.screen.state.blocks_to = index,
             Command::Why(question) => self.screen.state.why = question,
             Command::Explain(is_shown) => self.screen.state.is_explaining = is_shown,
@@ -169,8 +169,8 @@ impl Controller {
                 self.show_tool(Some(Tool::Change(script.unwrap_or(CHANGE.into()))));
             }
             Command::Lab(exercise) => self.open_lab(exercise),
-            Command::Learn if self.screen.state.look.panel == Some(Panel::Learn) => {
-                self.screen.state.look.panel = None
+            Command::Learn if self.screen.state.panel == Some(Panel::Learn) => {
+                self.screen.state.panel = None
             }
             Command::Learn => self.open_learn(),
             Command::Lesson(name) => self.begin_lesson(name),
@@ -210,10 +210,10 @@ impl Controller {
     }
 
     fn show_workspace(&mut self, is_open: bool) {
-        let view_state = &mut self.screen.state.look;
-        view_state.workspace = is_open;
+        let state = &mut self.screen.state;
+        state.shows_workspace = is_open;
         // These two panels would cover the workspace.
-        view_state.panel.take_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
+        state.panel.take_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
     }
 
     fn search_log(&mut self, query: Query) {

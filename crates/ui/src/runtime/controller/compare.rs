@@ -19,7 +19,7 @@ use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::CompareCommand;
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::leader_id;
-use crate::model::selection::ViewState;
+use crate::model::selection::DiagramState;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
 use raftbank_bank::base::Span;
@@ -190,7 +190,7 @@ impl Controller {
     fn begin_compare(&mut self, options: CompareOptions) {
         self.set_compare_options(options);
         self.select(None);
-        self.screen.state.look.paying = None;
+        self.screen.state.paying = None;
         self.play(true);
     }
 
@@ -333,10 +333,10 @@ impl Controller {
 
     /// Builds the bank's payment form, without the replies, which are only Raft's.
     fn pay_form(&self) -> Option<PayForm> {
-        let client = self.screen.state.look.paying?;
+        let client = self.screen.state.paying?;
         let run = self.simulation();
-        let view_state = ViewState { paying: Some(client), ..ViewState::default() };
-        let diagram = ClusterDiagram::of(run, &view_state, &Emphasis::default(), None);
+        let diagram_state = DiagramState { paying: Some(client), ..DiagramState::default() };
+        let diagram = ClusterDiagram::of(run, &diagram_state, &Emphasis::default(), None);
         let mut form = Controls::of(run, &diagram).form?;
         form.client.lines.clear();
         form.is_overlay = self.is_narrow();

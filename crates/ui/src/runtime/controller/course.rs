@@ -21,7 +21,7 @@ impl Controller {
     pub(super) fn begin_lesson(&mut self, name: &'static str) {
         // Loading the tour that is open would replace the visitor's bank.
         if name == library::TOUR && self.is_in_tour() {
-            self.screen.state.look.panel = None;
+            self.screen.state.panel = None;
             return self.cancel_loading();
         }
         self.sync_homework();
@@ -52,7 +52,7 @@ impl Controller {
             ),
             None => {
                 // Close the panel, so that the banner is visible.
-                self.screen.state.look.panel = None;
+                self.screen.state.panel = None;
                 let lesson = library::find(name);
                 self.session.run.sticky_banners.push(Banner::NoLesson { lesson });
             }

@@ -99,8 +99,8 @@ impl Controller {
     pub(super) fn is_looking_elsewhere(&self) -> bool {
         let state = &self.screen.state;
         // Tampering selects its block, and the menu lies over the page unless that is narrow.
-        (state.look.selection.is_some() && state.tampering.is_none())
-            || state.look.panel.is_some_and(|panel| panel != Panel::Menu || self.is_narrow())
+        (state.selection.is_some() && state.tampering.is_none())
+            || state.panel.is_some_and(|panel| panel != Panel::Menu || self.is_narrow())
             || state.why.is_some()
             || state.is_explaining
             || self.search_view().is_some()

@@ -132,7 +132,7 @@ impl Controller {
     /// Returns the contents of the panel, while it is open.
     pub(crate) fn hand_in_form(&mut self) -> Option<&mut HandInForm> {
         let state = &mut self.screen.state;
-        state.hand_in.as_mut().filter(|_| state.look.panel == Some(Panel::HandIn)).map(Rc::make_mut)
+        state.hand_in.as_mut().filter(|_| state.panel == Some(Panel::HandIn)).map(Rc::make_mut)
     }
 
     /// Fills the open panel with what is stored, and asks for its link if that has changed.

@@ -138,7 +138,7 @@ impl Controller {
                 self.lessons.loading = Some(loading);
                 self.lessons.problem = None;
                 // Close Learn, so that the lesson or its loading progress is visible.
-                self.lessons.opened_from = self.screen.state.look.panel.take();
+                self.lessons.opened_from = self.screen.state.panel.take();
                 self.continue_loading(BLOCKING_MS);
             }
             Err(error) => self.report_scenario_error(text, &error),
@@ -149,7 +149,7 @@ impl Controller {
         self.lessons.problem = Some(Rc::new(Problem::new(text, error)));
         // Reopen the editor, which shows the error's position.
         if let Some(panel) = self.lessons.opened_from.take() {
-            self.screen.state.look.panel = Some(panel);
+            self.screen.state.panel = Some(panel);
         }
         self.show_notice(&format!("The scenario cannot be played: {error}"));
     }

@@ -33,7 +33,7 @@ impl Controller {
         if opens && !was_open {
             self.cancel_loading();
         }
-        let panel = &mut self.screen.state.look.panel;
+        let panel = &mut self.screen.state.panel;
         // Opening a tool closes any panel. Leaving one closes only the two that a tool can have
         // open.
         panel.take_if(|panel| opens || matches!(panel, Panel::Share | Panel::Menu));
@@ -44,13 +44,13 @@ impl Controller {
         self.prepare_settings(panel);
         let was_learning = self.is_learning();
         self.navigation.is_menu_over_learn = was_learning;
-        let shown = &mut self.screen.state.look.panel;
+        let shown = &mut self.screen.state.panel;
         let closes_menu = *shown == Some(Panel::Menu) && panel.is_none();
         *shown = if closes_menu && was_learning { Some(Panel::Learn) } else { panel };
     }
 
     pub(super) fn is_learning(&self) -> bool {
-        match self.screen.state.look.panel {
+        match self.screen.state.panel {
             Some(Panel::Menu) => self.navigation.is_menu_over_learn,
             panel => panel == Some(Panel::Learn),
         }
@@ -95,14 +95,14 @@ impl Controller {
     pub(crate) fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
         self.cancel_loading();
         self.show_tool(None);
-        self.screen.state.look.panel = None;
+        self.screen.state.panel = None;
         self.switch(|session| session.follow_address(address, was_visited))
     }
 
     pub(crate) fn open_learn(&mut self) {
         self.cancel_loading();
         self.sync_homework();
-        self.screen.state.look.panel = Some(Panel::Learn);
+        self.screen.state.panel = Some(Panel::Learn);
         self.lessons.problem = None;
         self.lessons.run_text = None;
         self.effects.push_back(Effect::PrefetchLessons);

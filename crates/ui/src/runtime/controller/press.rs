@@ -19,7 +19,7 @@ impl Controller {
     /// that result, and stays. So does everything for the actions that only it or a panel offers.
     fn make_room_for(&mut self, action: &Action) {
         use Action::{Crash, Heal, Isolate, Partition, Restart, Submit};
-        let selection = self.screen.state.look.selection;
+        let selection = self.screen.state.selection;
         // *Cut off* and *Rejoin* change the partition, and yet are about one server.
         let offered = if let Some(Selection::Server(server)) = selection {
             self.server_actions(server)
@@ -39,7 +39,7 @@ impl Controller {
         };
         self.clear_sidebar();
         if is_inspected {
-            self.screen.state.look.selection = selection;
+            self.screen.state.selection = selection;
             self.screen.has_attacked_selection = matches!(*action, Crash { .. } | Isolate { .. })
                 || own_move.is_some_and(|own| own.verb == Verb::CutOff);
         }
@@ -47,10 +47,10 @@ impl Controller {
 
     /// Gives the sidebar back to the state of the bank. The list of keys stays while they are tried.
     pub(super) fn clear_sidebar(&mut self) {
-        let keys = self.screen.state.look.panel.filter(|panel| *panel == Panel::Keys);
+        let keys = self.screen.state.panel.filter(|panel| *panel == Panel::Keys);
         self.select(None);
         self.cancel_search();
-        self.screen.state.look.panel = keys;
+        self.screen.state.panel = keys;
         self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
     }
 }

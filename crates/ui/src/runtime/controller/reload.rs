@@ -15,20 +15,26 @@ const REPEAT_MS_MAX: f64 = 2_000.0;
 #[derive(Serialize, Deserialize)]
 pub(crate) enum SavedScreen {
     /// A run, as JSON.
+    #[serde(rename = "Run")]
     Run(String),
     /// A run that was started from the Log lab, as JSON.
+    #[serde(rename = "LabRun")]
     LabRun(String),
     /// A run that began with a file of payments, as JSON.
+    #[serde(rename = "Payments")]
     Payments(String),
     /// Compare's copy of the user's own bank, as JSON.
+    #[serde(rename = "OwnCopy")]
     OwnCopy(String),
     /// A scenario's text, the current step, its engine revision, and an open attempt at its
     /// challenge. Releases up to 0.8.0 left the last two out.
     #[serde(rename = "Story")]
     Lesson(String, usize, #[serde(default)] Option<Revision>, #[serde(default)] Option<Moves>),
     /// The tour's text, the current step, and the visitor's run in it as JSON.
+    #[serde(rename = "Tour")]
     Tour(String, usize, String),
     /// The unsaved bank of an attack, which a reload throws away.
+    #[serde(rename = "Sandbox")]
     Sandbox,
 }
 

@@ -92,11 +92,11 @@ impl Controller {
         }
 
         // The inspector takes the place of a panel or a "Why?" in the sidebar.
-        let view_state = &mut self.screen.state.look;
-        view_state.selection = selection;
-        view_state.panel = None;
+        let state = &mut self.screen.state;
+        state.selection = selection;
+        state.panel = None;
         if let Some(Selection::Client(_) | Selection::Request(_)) = selection {
-            view_state.paying = None;
+            state.paying = None;
         }
         self.screen.state.why = None;
 
@@ -124,7 +124,7 @@ impl Controller {
         self.screen.notice = None;
         self.select(hit);
         if hit.is_none() || self.is_narrow() {
-            self.screen.state.look.paying = None;
+            self.screen.state.paying = None;
         }
     }
 
@@ -136,14 +136,14 @@ impl Controller {
     /// Closes the open client card on a phone, where it covers the sidebar.
     pub(super) fn uncover_sheet(&mut self) {
         if self.is_narrow() {
-            self.screen.state.look.paying = None;
+            self.screen.state.paying = None;
         }
     }
 
     /// Closes whatever hides the sidebar's banners.
     pub(crate) fn uncover_banners(&mut self) {
         self.screen.narrator.receipt = None;
-        self.screen.state.look.workspace &= !self.is_narrow();
+        self.screen.state.shows_workspace &= !self.is_narrow();
         self.select(None);
     }
 
@@ -193,10 +193,10 @@ impl Controller {
     /// Switches the display mode, and has it recorded in the address.
     pub(super) fn set_display(&mut self, display: Display) {
         self.lay_out_for(display);
-        let view_state = &mut self.screen.state.look;
-        view_state.selection = None;
-        view_state.panel = None;
-        view_state.paying = None;
+        let state = &mut self.screen.state;
+        state.selection = None;
+        state.panel = None;
+        state.paying = None;
         self.effects.push_back(Effect::ShowDisplay);
         self.match_tour_to_display();
     }

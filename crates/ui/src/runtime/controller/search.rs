@@ -106,7 +106,7 @@ impl Controller {
         self.session.run.speed = Speed::Fixed(nearest_speed(end.0 / WATCH_MS));
         self.session.run.pauses_at = Some(end);
         self.play(false);
-        self.screen.state.look.panel.take_if(|panel| *panel != Panel::Learn);
+        self.screen.state.panel.take_if(|panel| *panel != Panel::Learn);
         self.skip_announcements();
         self.screen.announcement = announcement;
     }

@@ -42,7 +42,7 @@ impl Controller {
 
     /// Returns what the diagram marks: the server whose menu is open, or else the selection.
     pub(crate) fn marked_selection(&self) -> Option<Selection> {
-        self.server_with_menu().map(Selection::Server).or(self.screen.state.look.selection)
+        self.server_with_menu().map(Selection::Server).or(self.screen.state.selection)
     }
 
     pub(super) fn server_menu_command(&mut self, command: ServerMenuCommand) {
@@ -55,9 +55,8 @@ impl Controller {
     fn open_server_menu(&mut self, server: ServerId) {
         let menu = self.server_menu(server);
         let state = &self.screen.state;
-        let is_inspecting = state.look.selection.is_some()
-            && state.look.panel.is_none()
-            && state.tampering.is_none();
+        let is_inspecting =
+            state.selection.is_some() && state.panel.is_none() && state.tampering.is_none();
         if is_inspecting || !menu.has_actions() {
             self.uncover_sheet();
             self.select(Some(Selection::Server(server)));
@@ -72,7 +71,7 @@ impl Controller {
             .shown_server_menu()
             .is_some_and(|menu| menu.entries.iter().any(|entry| entry.command == *command))
         {
-            self.screen.state.look.panel.take_if(|panel| *panel != Panel::Keys);
+            self.screen.state.panel.take_if(|panel| *panel != Panel::Keys);
         }
         self.screen.server_menu = None;
     }

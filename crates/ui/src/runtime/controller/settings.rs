@@ -43,7 +43,7 @@ impl Controller {
     /// Updates the draft, before this panel takes the place of the open one. Edits last only while
     /// Settings stays open.
     pub(super) fn prepare_settings(&mut self, panel: Option<Panel>) {
-        let open = self.screen.state.look.panel;
+        let open = self.screen.state.panel;
         if !open.is_some_and(is_settings) {
             self.screen.settings = Draft::default();
         } else if panel != open {
@@ -52,7 +52,7 @@ impl Controller {
     }
 
     fn settings_context(&self) -> Option<Context> {
-        let panel = self.screen.state.look.panel.filter(|panel| is_settings(*panel))?;
+        let panel = self.screen.state.panel.filter(|panel| is_settings(*panel))?;
         let (session, world) = (&self.session, self.simulation().world());
 
         // Random faults change the network too, and their changes are not settings.

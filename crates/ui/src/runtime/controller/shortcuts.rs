@@ -51,7 +51,7 @@ impl Controller {
             Shortcut::Isolate => self.server_command(server_actions::isolation)?,
             Shortcut::Why if self.can_explain() => Command::Explain(true),
             Shortcut::Why => Command::Why(Some(self.question())),
-            Shortcut::Workspace => Command::Work(!self.screen.state.look.workspace),
+            Shortcut::Workspace => Command::Work(!self.screen.state.shows_workspace),
             Shortcut::Log => Command::Dock(WorkspaceCommand::Open(Tab::Log)),
             Shortcut::Back => self.back_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
@@ -84,14 +84,14 @@ impl Controller {
     /// Whether the headline is in view, and its "Why?" has not been answered.
     fn can_explain(&self) -> bool {
         let state = &self.screen.state;
-        !state.is_explaining && state.look.selection.is_none() && self.sidebar_question().is_some()
+        !state.is_explaining && state.selection.is_none() && self.sidebar_question().is_some()
     }
 
     /// Picks the question for the Why shortcut: about the selection, a stuck payment, or the
     /// sidebar's subject.
     fn question(&self) -> Question {
         let (world, trace) = (self.simulation().world(), self.simulation().trace());
-        match self.screen.state.look.selection {
+        match self.screen.state.selection {
             Some(Selection::Server(server)) => Question::Server(server),
             Some(Selection::Request(id)) => Question::Request(id),
             Some(Selection::Block(server, height)) => Question::Block { server, height },
@@ -119,20 +119,18 @@ impl Controller {
 
     /// Returns the command for Escape, which closes one thing at a time, the topmost first.
     fn back_command(&self) -> Option<Command> {
-        let view_state = &self.screen.state.look;
+        let state = &self.screen.state;
         Some(match () {
             () if self.server_with_menu().is_some() => {
                 Command::ServerMenu(ServerMenuCommand::Close)
             }
-            () if view_state.paying.is_some() => Command::Pay(None),
-            () if view_state.panel.is_some() => Command::Show(None),
+            () if state.paying.is_some() => Command::Pay(None),
+            () if state.panel.is_some() => Command::Show(None),
             () if self.screen.state.why.is_some() => Command::Why(None),
-            () if view_state.selection.is_some() || self.screen.shows_ending => {
-                Command::Select(None)
-            }
+            () if state.selection.is_some() || self.screen.shows_ending => Command::Select(None),
             () if self.screen.state.is_explaining => Command::Explain(false),
             () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
-            () if view_state.workspace => Command::Work(false),
+            () if state.shows_workspace => Command::Work(false),
             () if self.search_view().is_some() => Command::Search(SearchCommand::Close),
             () => return None,
         })

@@ -97,7 +97,7 @@ impl Controller {
         // Next comes what the visitor has selected, unless the narration matters more.
         match page.details.inspector.clone() {
             Some(inspector) if !narration.outranks_inspector() => {
-                let is_request = matches!(state.look.selection, Some(Selection::Request(_)));
+                let is_request = matches!(state.selection, Some(Selection::Request(_)));
                 let balances = inspector
                     .server()
                     .and_then(|server| ServerBalances::of(self.simulation(), server));
@@ -142,7 +142,7 @@ impl Controller {
     }
 
     fn panel_contents(&self) -> Option<OpenPanel> {
-        Some(match self.screen.state.look.panel? {
+        Some(match self.screen.state.panel? {
             Panel::Banks => OpenPanel::Banks(Rc::new(self.bank_list())),
             Panel::ThisRun | Panel::Members | Panel::Network | Panel::Timing | Panel::Rules => {
                 OpenPanel::Settings(Rc::new(self.settings_view()?))

@@ -13,8 +13,7 @@ impl Controller {
     pub(crate) fn strip(&self) -> Option<Strip> {
         let (state, run) = (&self.screen.state, &self.session.run);
         // Share's preview and a compared branch need the room.
-        let is_covered =
-            state.look.panel == Some(Panel::Share) || run.branches.compared().is_some();
+        let is_covered = state.panel == Some(Panel::Share) || run.branches.compared().is_some();
         // A lesson about Raft alone hides the strip, unless the user is tampering with a block.
         if is_covered || (state.emphasis.is_about_raft && state.tampering.is_none()) {
             return None;

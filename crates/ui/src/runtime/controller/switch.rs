@@ -34,7 +34,7 @@ impl Controller {
         self.cancel_search();
         self.screen.reset_for_new_run();
         let arrival = std::mem::take(&mut self.session.run.arrival);
-        self.screen.state.look.selection = arrival.selected.map(Selection::Server);
+        self.screen.state.selection = arrival.selected.map(Selection::Server);
         if let Some(notice) = arrival.notice {
             self.screen.notice = Some(notice.into());
         }
@@ -97,7 +97,7 @@ impl Controller {
             ..=MAX_CAPTION => caption.to_owned(),
             _ => caption.chars().take(MAX_CAPTION - 1).chain(['…']).collect(),
         });
-        let chosen = match self.screen.state.look.selection {
+        let chosen = match self.screen.state.selection {
             Some(Selection::Server(server)) => Some(server),
             _ => None,
         };

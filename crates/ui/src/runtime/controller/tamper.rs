@@ -61,7 +61,7 @@ impl Controller {
         if state.tampering.as_deref().is_some_and(is_open) {
             // The edit stays, and only what hides it is closed.
             state.strip.other_copy = None;
-            state.look.panel = None;
+            state.panel = None;
             state.why = None;
             return;
         }
@@ -74,9 +74,9 @@ impl Controller {
         self.clock.holds.renew(Owner::Tamper);
         self.follow_edit_in_strip(index);
         let state = &mut self.screen.state;
-        state.look.paying = None;
+        state.paying = None;
         // On a phone, the workspace would hide the panel.
-        state.look.workspace &= state.form != ScreenSize::Narrow;
+        state.shows_workspace &= state.form != ScreenSize::Narrow;
         state.tampering = Some(Rc::new(edit));
     }
 
@@ -101,8 +101,7 @@ impl Controller {
         state.emphasis.tampered = None;
         let Some(edit) = &mut state.tampering else { return };
         let logs = Logs::with_commits(self.session.run.branches.shown());
-        let is_selected =
-            state.look.selection == Some(Selection::Block(edit.server, edit.height()));
+        let is_selected = state.selection == Some(Selection::Block(edit.server, edit.height()));
         if !is_selected || !(edit.is_written() || edit.has_original(&logs)) {
             state.tampering = None;
             state.strip = state.strip.rewound();

@@ -67,8 +67,8 @@ impl Controller {
         self.skip_announcements();
         self.end_tampering();
         let state = &mut self.screen.state;
-        state.look.selection = None;
-        state.look.paying = None;
+        state.selection = None;
+        state.paying = None;
         state.why = None;
         state.strip = state.strip.rewound();
     }
@@ -134,7 +134,7 @@ impl Controller {
             return;
         };
         self.follow_edit_in_strip(edit.height());
-        self.screen.state.look.selection = Some(Selection::Block(edit.server, edit.height()));
+        self.screen.state.selection = Some(Selection::Block(edit.server, edit.height()));
         self.screen.state.tampering = Some(Rc::new(edit));
     }
 }

@@ -80,7 +80,7 @@ impl Controller {
     /// Ends what lasts only as long as the hand-in panel, and restarts a lesson that shows another
     /// student's work.
     pub(super) fn follow_turn(&mut self) {
-        let panel = self.screen.state.look.panel;
+        let panel = self.screen.state.panel;
         if panel != Some(Panel::HandIn) {
             self.homework.offered_link = None;
             if self.homework.turn == Turn::Ending {
@@ -115,7 +115,7 @@ impl Controller {
     /// Returns the question, if the open panel or the lesson waits for its answer.
     pub(super) fn whose_work(&self) -> Option<WhoseWork> {
         let now = self.platform.unix_seconds();
-        let close = match self.screen.state.look.panel {
+        let close = match self.screen.state.panel {
             Some(Panel::HandIn) if let Some(link) = &self.homework.offered_link => {
                 return Some(WhoseWork::of_link(link, &self.possible_owners(link), now));
             }

@@ -12,7 +12,7 @@ use crate::features::narrator::{Narration, NarrationInput};
 use crate::features::share::print::Printout;
 use crate::features::timeline::TimelineBar;
 use crate::model::queries::labels;
-use crate::model::selection::{Selection, ViewState};
+use crate::model::selection::{DiagramState, Selection};
 use crate::platform::address::Display;
 use raftbank_bank::disk::Disk;
 use raftbank_bank::disk::layout::server_prefix;
@@ -61,7 +61,7 @@ impl Controller {
 
     pub(crate) fn inspector(&self) -> Option<Rc<Inspector>> {
         let state = &self.screen.state;
-        match (&state.why, state.look.selection) {
+        match (&state.why, state.selection) {
             (None, None) => return None,
             (None, _) if state.tampering.is_some() => return None,
             (None, Some(Selection::Moment(time))) => {
@@ -123,20 +123,20 @@ impl Controller {
             let inspector = page.details.inspector.as_deref().filter(|_| page.card().is_none());
             Printout::of(
                 self.branches(),
-                &self.screen.state.look,
+                &self.screen.state.diagram(),
                 page.narration.headline(),
                 inspector,
             )
         })
     }
 
-    pub(crate) fn diagram_view_state(&self) -> ViewState {
-        let mut view_state =
-            ViewState { selection: self.marked_selection(), ..self.screen.state.look };
+    pub(crate) fn diagram_state(&self) -> DiagramState {
+        let mut diagram_state =
+            DiagramState { selection: self.marked_selection(), ..self.screen.state.diagram() };
         if self.screen.display == Display::Lecture {
-            view_state.pane = view_state.pane.for_projector();
+            diagram_state.pane = diagram_state.pane.for_projector();
         }
-        view_state
+        diagram_state
     }
 
     /// Returns what the diagram must know about the rest of the page.

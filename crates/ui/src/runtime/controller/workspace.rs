@@ -27,7 +27,7 @@ impl Controller {
                 let workspace = &mut self.screen.state.dock;
                 workspace.open.show(tab);
                 self.platform.storage_set(VIEWS_KEY, &workspace.open.names());
-                self.screen.state.look.workspace = true;
+                self.screen.state.shows_workspace = true;
             }
             WorkspaceCommand::Toggle(tab) => {
                 let workspace = &mut self.screen.state.dock;
@@ -67,7 +67,7 @@ impl Controller {
         let state = &mut self.screen.state;
         let has_room = state.form == ScreenSize::Wide;
         let step = step.or((is_from_lab && has_room).then_some((0, Tab::Ledger)));
-        self.screen.step_view.follow(step, &mut state.look.workspace, &mut state.dock.open)
+        self.screen.step_view.follow(step, &mut state.shows_workspace, &mut state.dock.open)
     }
 
     fn blocks_pane(&mut self, tab: Tab) -> &mut BlocksPane {

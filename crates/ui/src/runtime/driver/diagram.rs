@@ -18,7 +18,7 @@ impl Driver {
         if self.controller.is_diagram_replaced() || self.postpone(Drawing::Page) {
             return;
         }
-        let view_state = &self.controller.diagram_view_state();
+        let diagram_state = &self.controller.diagram_state();
         let screen = &self.controller.screen;
         let shown = self.controller.simulation();
         let compared = self.controller.branches().compared().map(|branch| branch.shown());
@@ -31,10 +31,10 @@ impl Driver {
         self.diagram.page = page;
         self.other_diagram.page = page;
         let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
-        self.diagram.update(shown, view_state, emphasis);
+        self.diagram.update(shown, diagram_state, emphasis);
         self.painted_up_to = shown.trace().last_id();
         if let Some(compared) = compared {
-            self.other_diagram.update(compared, view_state, emphasis);
+            self.other_diagram.update(compared, diagram_state, emphasis);
         }
         self.paint_motion();
     }
@@ -44,14 +44,14 @@ impl Driver {
         if self.controller.is_diagram_replaced() || self.postpone(Drawing::Page) {
             return;
         }
-        let view_state = &self.controller.diagram_view_state();
+        let diagram_state = &self.controller.diagram_state();
         self.diagram.labelled = self.controller.labelled_messages(&self.diagram.labelled);
         self.diagram.is_still = !self.controller.is_playing();
         let screen = &mut self.controller.screen;
         let branches = &self.controller.session.run.branches;
-        screen.needs_paint |= self.diagram.paint(branches.shown(), view_state);
+        screen.needs_paint |= self.diagram.paint(branches.shown(), diagram_state);
         if let Some(compared) = branches.compared() {
-            screen.needs_paint |= self.other_diagram.paint(compared.shown(), view_state);
+            screen.needs_paint |= self.other_diagram.paint(compared.shown(), diagram_state);
         }
     }
 

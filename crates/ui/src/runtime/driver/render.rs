@@ -42,7 +42,7 @@ impl Driver {
             Refresh::Part(part) => {
                 self.refresh_part(part);
                 // Redrawing the servers costs as much as a part, so it waits for a free frame.
-                if self.controller.screen.state.look.workspace || part == Part::Inspector {
+                if self.controller.screen.state.shows_workspace || part == Part::Inspector {
                     self.paint_motion();
                 } else {
                     self.paint();

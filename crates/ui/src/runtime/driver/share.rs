@@ -63,7 +63,7 @@ impl Driver {
     /// Keeps the sharing state in step with the panel, and rebuilds the link if the shown moment
     /// has changed. Returns whether the page needs a refresh.
     pub(super) fn sync_sharing(&mut self, runtime: &Runtime) -> bool {
-        if self.controller.screen.state.look.panel != Some(Panel::Share) {
+        if self.controller.screen.state.panel != Some(Panel::Share) {
             return self.sharing.take().is_some();
         }
         if self.sharing.is_none() {
@@ -122,7 +122,7 @@ impl Driver {
     pub(super) fn share_view(&self, headline: &str) -> Option<Rc<Share>> {
         let sharing = self.sharing.as_ref()?;
         let state = &self.controller.screen.state;
-        let pane = (state.form == screen_size::ScreenSize::Wide).then_some(state.look.pane);
+        let pane = (state.form == screen_size::ScreenSize::Wide).then_some(state.pane);
         let branches = self.controller.branches();
         let share = Share::of(&sharing.options, sharing.link.clone(), branches, headline, pane);
         let share = Share { is_copied: sharing.is_copied, ..share };

@@ -4,7 +4,7 @@ use raftbank_ui::features::diagram::motion::Dial;
 use raftbank_ui::features::diagram::{ClusterDiagram, Emphasis, draw};
 use raftbank_ui::features::workspace::heights::BlocksPane;
 use raftbank_ui::features::workspace::ledger::Ledger;
-use raftbank_ui::model::selection::ViewState;
+use raftbank_ui::model::selection::DiagramState;
 
 #[test]
 fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
@@ -15,7 +15,7 @@ fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
     view.servers[0].name = "<b>".to_owned();
 
     let diagram =
-        ClusterDiagram::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
+        ClusterDiagram::draw(&view, None, &DiagramState::default(), &Emphasis::default(), None);
     let notes: Vec<_> = diagram
         .servers
         .iter()

@@ -8,7 +8,7 @@ use crate::features::diagram::geometry::Point;
 use crate::features::diagram::shapes::message_at;
 use crate::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext, Placement};
 use crate::model::command::DiagramCommand;
-use crate::model::selection::{Selection, ViewState};
+use crate::model::selection::{DiagramState, Selection};
 use crate::platform::browser;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Action, Simulation, World};
@@ -66,11 +66,12 @@ impl LiveDiagram {
     pub(crate) fn update(
         &mut self,
         simulation: &Simulation,
-        view_state: &ViewState,
+        diagram_state: &DiagramState,
         emphasis: &Emphasis,
     ) {
         let before = self.diagram.as_deref();
-        let diagram = ClusterDiagram::on_page(simulation, view_state, emphasis, self.page, before);
+        let diagram =
+            ClusterDiagram::on_page(simulation, diagram_state, emphasis, self.page, before);
         if self.diagram.as_deref() == Some(&diagram) {
             return;
         }
@@ -91,7 +92,7 @@ impl LiveDiagram {
     }
 
     /// Paints one frame. Returns true while an animation needs another frame.
-    pub fn paint(&mut self, simulation: &Simulation, view_state: &ViewState) -> bool {
+    pub fn paint(&mut self, simulation: &Simulation, diagram_state: &DiagramState) -> bool {
         let Some(mut diagram) = self.diagram.clone() else { return false };
         let now = browser::clock_ms();
 
@@ -128,7 +129,7 @@ impl LiveDiagram {
         // Messages and timers move in every frame.
         let motion = Motion::with_labels(simulation, &diagram, &self.labelled);
         self.motion = Motion { is_still: self.is_still, ..motion };
-        self.selected = view_state.selection.and_then(Selection::message);
+        self.selected = diagram_state.selection.and_then(Selection::message);
         self.painter.paint_motion(&diagram, &self.placements, &self.motion, self.selected);
         self.animation.is_some()
     }

@@ -134,9 +134,9 @@ fn a_block_goes_from_uncommitted_to_committed() {
     assert_eq!((mark.term, mark.caption.as_ref().unwrap().words.as_str()), (1, "crashed"));
     assert!(mark.blocks.iter().any(|block| block.height == 2 && block.state == BlockState::Final));
     let client = RequestId { client: ClientId::new(1).expect("it exists"), seq: 1 };
-    let view_state =
-        ViewState { selection: Some(Selection::Request(client)), ..ViewState::default() };
-    let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+    let diagram_state =
+        DiagramState { selection: Some(Selection::Request(client)), ..DiagramState::default() };
+    let diagram = ClusterDiagram::of(&simulation, &diagram_state, &Emphasis::default(), None);
     let selected =
         diagram.servers.iter().flat_map(|mark| &mark.blocks).filter(|block| block.is_selected);
     assert!(selected.map(|block| block.height).all(|height| height == 2));
@@ -332,6 +332,6 @@ fn differences_between_branches_are_marked() {
     let names: Vec<String> =
         differences.clients_that_differ.iter().map(ToString::to_string).collect();
     assert_eq!(names, ["Alice", "Bob"]);
-    let diagram = ClusterDiagram::of(&one, &ViewState::default(), &differences, None);
+    let diagram = ClusterDiagram::of(&one, &DiagramState::default(), &differences, None);
     assert_eq!(diagram.servers.iter().filter(|mark| mark.differs).count(), 1);
 }

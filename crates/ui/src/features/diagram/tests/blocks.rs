@@ -51,7 +51,8 @@ fn a_tampered_block_is_marked_and_stays_in_view() {
         TamperedCopy { server: server(2), blocks: vec![Index(3), Index(4)], balances: vec![] };
     let emphasis = Emphasis { tampered: Some(Rc::new(copy)), ..Emphasis::default() };
     let page = PageContext { tampering: Some(Index(3)), ..PageContext::default() };
-    let drawn = ClusterDiagram::on_page(&simulation, &ViewState::default(), &emphasis, page, None);
+    let drawn =
+        ClusterDiagram::on_page(&simulation, &DiagramState::default(), &emphasis, page, None);
     let (honest, tampered) = (mark(&drawn, server(1)), mark(&drawn, server(2)));
     assert_eq!(
         boxes(honest),

@@ -45,7 +45,7 @@ fn a_smaller_card_has_shorter_words() {
 #[test]
 fn the_hint_to_drag_needs_servers_that_are_together() {
     let has_hint = |simulation: &Simulation| {
-        let laptop = ViewState { pane: Pane::new(928, 424), ..ViewState::default() };
+        let laptop = DiagramState { pane: Pane::new(928, 424), ..DiagramState::default() };
         let diagram = ClusterDiagram::of(simulation, &laptop, &Emphasis::default(), None);
         Controls::of(simulation, &diagram).drag_hint.is_some()
     };
@@ -63,8 +63,8 @@ fn no_text_is_under_twelve_pixels() {
     for _ in 0..100 {
         run_ms(&mut simulation, 10);
         for (width, height) in [(360, 230), (390, 422), (944, 152), (944, 448)] {
-            let look = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
-            for (text, size) in texts(&Figure { look, ..Figure::default() }.svg(&simulation)) {
+            let state = DiagramState { pane: Pane::new(width, height), ..DiagramState::default() };
+            for (text, size) in texts(&Figure { state, ..Figure::default() }.svg(&simulation)) {
                 assert!(size >= 12.0, "“{text}” has {size} pixels at {width} by {height}");
             }
         }

@@ -31,7 +31,7 @@ fn slide_text_is_large_enough() {
             ShareOptions { shape, has_key: true, has_caption: true, ..Default::default() };
         let figure = options.figure(caption);
         let svg = figure.svg(&simulation);
-        let pane = figure.look.pane;
+        let pane = figure.state.pane;
         let scale = f64::from(format.width) / f64::from(pane.width);
         for (text, size) in texts(&svg) {
             let pixels = size * scale;
@@ -54,11 +54,12 @@ fn nothing_overlaps_on_a_projector() {
             run_ms(&mut simulation, 500);
         }
         for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {
-            let view_state = ViewState {
+            let diagram_state = DiagramState {
                 pane: Pane::new(width, height).for_projector(),
-                ..ViewState::default()
+                ..DiagramState::default()
             };
-            let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+            let diagram =
+                ClusterDiagram::of(&simulation, &diagram_state, &Emphasis::default(), None);
             assert!(diagram.layout.fits, "no room: {:?}", diagram.layout.needs);
             assert_eq!(
                 overlaps(&diagram),
@@ -84,8 +85,9 @@ fn placeholder_svgs_match_a_new_bank() {
     // The page skips most of the time before the first election.
     run_ms(&mut bank, 282);
     let still = |width, height| {
-        let view_state = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
-        Figure { look: view_state, ..Figure::default() }.svg(&bank) + "\n"
+        let diagram_state =
+            DiagramState { pane: Pane::new(width, height), ..DiagramState::default() };
+        Figure { state: diagram_state, ..Figure::default() }.svg(&bank) + "\n"
     };
     expect_test::expect_file!["../../../../../../www/icons/still.svg"].assert_eq(&still(928, 424));
     expect_test::expect_file!["../../../../../../www/icons/still-narrow.svg"]
@@ -108,7 +110,7 @@ fn the_spotlight_dims_other_servers_and_clients() {
     let emphasis = Emphasis { lit, ..Emphasis::default() };
     assert_eq!(dimmed(diagram(&simulation)), "");
     assert_eq!(
-        dimmed(ClusterDiagram::of(&simulation, &ViewState::default(), &emphasis, None)),
+        dimmed(ClusterDiagram::of(&simulation, &DiagramState::default(), &emphasis, None)),
         "S2 S3 Alice Carol"
     );
 
@@ -116,10 +118,10 @@ fn the_spotlight_dims_other_servers_and_clients() {
         simulation.world().in_flight().any(|(_, flight)| flight.to == Endpoint::Server(server(3)))
     });
     let (message, _) = simulation.world().in_flight().last().expect("one is in flight");
-    let view_state =
-        ViewState { selection: Some(Selection::Message(message)), ..ViewState::default() };
+    let diagram_state =
+        DiagramState { selection: Some(Selection::Message(message)), ..DiagramState::default() };
     assert_eq!(
-        dimmed(ClusterDiagram::of(&simulation, &view_state, &emphasis, None)),
+        dimmed(ClusterDiagram::of(&simulation, &diagram_state, &emphasis, None)),
         "S1 Alice Bob Carol"
     );
 }

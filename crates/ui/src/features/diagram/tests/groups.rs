@@ -45,9 +45,9 @@ fn a_phone_keeps_its_disks_and_no_working_link_crosses_a_cut_exhaustively() {
             // The many partitions of a large cluster take turns with the panes.
             let stride = if servers > 6 { effort(PHONES.len(), 1) } else { 1 };
             for pane in PHONES.into_iter().skip(number % stride).step_by(stride) {
-                let view_state = ViewState { pane, ..ViewState::default() };
+                let diagram_state = DiagramState { pane, ..DiagramState::default() };
                 let drawn =
-                    ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+                    ClusterDiagram::of(&simulation, &diagram_state, &Emphasis::default(), None);
                 let context = format!("{named} in {pane:?}");
                 let split = drawn.split().expect("there are several groups");
                 assert!(drawn.layout.sizes.blocks > 0, "{context}: no disks");
@@ -93,9 +93,9 @@ fn islands_in_a_flat_ring() {
         for groups in partitions(5) {
             let named = partition(&mut simulation, &groups);
             for pane in [Pane::new(390, 214), Pane::new(336, 232), Pane::new(928, 204)] {
-                let view_state = ViewState { pane, ..ViewState::default() };
+                let diagram_state = DiagramState { pane, ..DiagramState::default() };
                 let drawn =
-                    ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+                    ClusterDiagram::of(&simulation, &diagram_state, &Emphasis::default(), None);
                 let context = format!("{named} without S{down} in {pane:?}");
                 check_islands(&drawn, &context);
                 check_captions(&drawn, &context);
@@ -106,12 +106,12 @@ fn islands_in_a_flat_ring() {
 
 #[test]
 fn no_caption_draws_the_cut_across_a_working_link() {
-    let view_state = ViewState { pane: Pane::new(928, 204), ..ViewState::default() };
+    let diagram_state = DiagramState { pane: Pane::new(928, 204), ..DiagramState::default() };
     for leader in 1..=5 {
         let mut simulation = play(&format!("cluster leader=S{leader}")).shown().clone();
         for groups in partitions(5).iter().filter(|groups| groups.len() == 2) {
             let named = partition(&mut simulation, groups);
-            let drawn = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+            let drawn = ClusterDiagram::of(&simulation, &diagram_state, &Emphasis::default(), None);
             check_links(&drawn, &drawn.split().unwrap(), &format!("{named}, S{leader}"));
         }
     }
@@ -167,8 +167,8 @@ fn a_dragged_server_stays_whole() {
 fn partitioned(groups: &str) -> ClusterDiagram {
     let mut simulation = simulation(5, 42);
     act(&mut simulation, &format!("partition {groups}"));
-    let view_state = ViewState { pane: LAPTOP, ..ViewState::default() };
-    ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None)
+    let diagram_state = DiagramState { pane: LAPTOP, ..DiagramState::default() };
+    ClusterDiagram::of(&simulation, &diagram_state, &Emphasis::default(), None)
 }
 
 /// Partitions the network into the servers at these positions.
@@ -207,9 +207,9 @@ pub(super) fn is_one_row_each(ring: &[usize], groups: &[Vec<usize>]) -> bool {
 /// Checks the partitions of a cluster that has a leader and a crashed server, so that there are
 /// captions and a button too. Beyond `all_up_to` servers, those into three or more groups are sampled.
 fn check_every_partition(pane: Pane, all_up_to: usize) {
-    let view_state = ViewState { pane, ..ViewState::default() };
+    let diagram_state = DiagramState { pane, ..DiagramState::default() };
     let draw = |simulation: &Simulation, before: Option<&ClusterDiagram>| {
-        ClusterDiagram::of(simulation, &view_state, &Emphasis::default(), before)
+        ClusterDiagram::of(simulation, &diagram_state, &Emphasis::default(), before)
     };
     let stride: usize = effort(499, 11);
     for servers in 3..=9 {

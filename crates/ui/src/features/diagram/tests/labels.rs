@@ -13,8 +13,8 @@ const DISTANCE_MAX: f64 = 32.0;
 
 /// Checks the labels of the present moment, both paused and playing, and returns their texts.
 fn checked_labels(simulation: &Simulation, pane: Pane) -> Vec<String> {
-    let view_state = ViewState { pane, ..ViewState::default() };
-    let drawn = ClusterDiagram::of(simulation, &view_state, &Emphasis::default(), None);
+    let diagram_state = DiagramState { pane, ..DiagramState::default() };
+    let drawn = ClusterDiagram::of(simulation, &diagram_state, &Emphasis::default(), None);
     let (placements, sizes) = (drawn.placements(), &drawn.layout.sizes);
     let bounds = |mark: &Mark| {
         let (from, to) = endpoints(mark, &drawn, &placements).expect("both ends are drawn");

@@ -13,7 +13,7 @@ mod overlap;
 mod press;
 
 use super::{ClusterDiagram, Emphasis, Motion};
-use crate::model::selection::{Pane, Selection, ViewState};
+use crate::model::selection::{DiagramState, Pane, Selection};
 use crate::testing::{new_simulation, run_ms};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Action, Config, Disks, Simulation};
@@ -27,7 +27,7 @@ fn simulation(servers: u8, seed: u64) -> Simulation {
 }
 
 fn diagram(simulation: &Simulation) -> ClusterDiagram {
-    ClusterDiagram::of(simulation, &ViewState::default(), &Emphasis::default(), None)
+    ClusterDiagram::of(simulation, &DiagramState::default(), &Emphasis::default(), None)
 }
 
 /// Steps the simulation until the condition holds.

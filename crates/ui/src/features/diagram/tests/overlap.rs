@@ -151,9 +151,10 @@ fn nothing_overlaps_or_leaves_the_pane() {
             let action = fault(&mut rng, &simulation);
             let _ = simulation.act(action);
             let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);
-            let view_state = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
+            let diagram_state =
+                DiagramState { pane: pane(&mut rng), paying, ..DiagramState::default() };
             let emphasis = Emphasis { is_about_raft: rng.below(4) == 0, ..Emphasis::default() };
-            let diagram = ClusterDiagram::of(&simulation, &view_state, &emphasis, None);
+            let diagram = ClusterDiagram::of(&simulation, &diagram_state, &emphasis, None);
             let overlaps = overlaps(&diagram);
             let input = &diagram.layout.needs;
             assert!(diagram.layout.fits, "no room: {input:?}");

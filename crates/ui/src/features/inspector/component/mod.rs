@@ -33,8 +33,7 @@ pub fn InspectorView(props: &Props) -> Html {
     let asks_for_trace = use_state_eq(|| false);
     // The answer to a "Why?" question keeps the events behind it collapsed until they are asked
     // for.
-    let hides_trace =
-        inspector.subject() == Some(Subject::Answer) && !shows_trace && !*asks_for_trace;
+    let hides_trace = inspector.subject == Subject::Answer && !shows_trace && !*asks_for_trace;
     // Further actions are collapsed until requested. On a phone, the paper's fields and the disk are too.
     let shows_all_actions = use_state_eq(|| false);
     let shows_paper = use_state_eq(|| false);
@@ -118,7 +117,7 @@ pub fn InspectorView(props: &Props) -> Html {
 
 fn title(inspector: &Inspector, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Select(None)));
-    html! { <p class="overline"><b>{ inspector.kind }</b>{ &inspector.name }{ close }</p> }
+    html! { <p class="overline"><b>{ inspector.subject.title() }</b>{ &inspector.name }{ close }</p> }
 }
 
 /// Renders a message during a lesson: its explanation and its fields as the Raft paper names them.

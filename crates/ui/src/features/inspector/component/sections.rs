@@ -7,7 +7,6 @@ use crate::features::inspector::{
 use crate::model::command::{Command, Download};
 use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
-use crate::model::workspace::requests::LegKind;
 use crate::platform::browser;
 use crate::text::decimal::hundredths;
 use crate::widgets::Icon;
@@ -15,6 +14,7 @@ use crate::widgets::entry::{EntryState, entry};
 use crate::widgets::press::{press, press_all};
 use raftbank_bank::base::{Index, ServerId, Span};
 use raftbank_sim::sim::Action;
+use raftbank_why::LegKind;
 use raftbank_why::{Leg, took};
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub(crate) fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {
             { for inspector.facts.iter().map(|fact| html! {
                 <div>
                     <dt>{ fact.what }</dt>
-                    <dd class={fact.is_hash().then_some("mono")}>
+                    <dd class={fact.is_hash.then_some("mono")}>
                         if let Some(at) = &fact.at {
                             { moment(at, send) }{ " " }
                         }
@@ -190,7 +190,7 @@ fn icon(command: Option<&Command>) -> Html {
 
 /// Renders a request's latency, broken down by stage.
 pub(crate) fn latency(inspector: &Inspector) -> Html {
-    let legs = || inspector.way.iter().filter(|leg| LegKind::of(leg) != Some(LegKind::Held));
+    let legs = || inspector.way.iter().filter(|leg| leg.kind != LegKind::Held);
     if legs().next().is_none() {
         return Html::default();
     }
@@ -222,15 +222,17 @@ pub(crate) fn latency(inspector: &Inspector) -> Html {
 
 /// Returns the label and the colour of a stage.
 fn label_and_colour(leg: &Leg) -> (&'static str, &'static str) {
-    match LegKind::of(leg) {
-        Some(LegKind::Client) => ("waiting", "mark"),
-        Some(LegKind::Channel) => ("network", "money"),
-        Some(LegKind::Mempool) => ("queued", "mark"),
-        Some(LegKind::Mining) => ("mining", "ink-2"),
-        Some(LegKind::Replication) => ("replication", "open"),
-        Some(LegKind::Confirmation) => ("read check", "open"),
-        Some(LegKind::Reply) => ("reply", "money"),
-        Some(LegKind::Held) | None => (leg.part, "mark"),
+    match leg.kind {
+        LegKind::Client => ("waiting", "mark"),
+        LegKind::Channel => ("network", "money"),
+        LegKind::Mempool => ("queued", "mark"),
+        LegKind::Mining => ("mining", "ink-2"),
+        LegKind::Replication => ("replication", "open"),
+        LegKind::Confirmation => ("read check", "open"),
+        LegKind::Reply => ("reply", "money"),
+        LegKind::Held | LegKind::Election | LegKind::Commit | LegKind::Disk | LegKind::Apply => {
+            (leg.kind.name(), "mark")
+        }
     }
 }
 
@@ -259,7 +261,7 @@ pub(crate) fn chain(inspector: &Inspector, send: &Callback<Command>) -> Html {
     html! {
         <>
             <h2>
-                { if inspector.subject() == Some(Subject::Server) { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
+                { if inspector.subject == Subject::Server { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
                 <span>
                     if chain.earlier.is_some() {
                         { page(chain.earlier, "Earlier") }

@@ -4,7 +4,7 @@
 use super::payment::{copies_of, receipt, remedies};
 use super::request_history::mined;
 use super::{Moment, fact, server, since};
-use crate::features::inspector::{ActionButton, Contrast, Fact, HashLabel, Inspector, Subject};
+use crate::features::inspector::{ActionButton, Contrast, Fact, Inspector, Subject};
 use crate::model::command::Command;
 use crate::model::queries::{block_copies, can_talk, leader, refusals};
 use crate::model::selection::UiState;
@@ -50,7 +50,7 @@ pub(crate) fn of(
 
     // The inspector does not repeat a chain that the workspace, the panel of detailed views,
     // already shows.
-    let shows = |tab: Tab| ui_state.look.workspace && ui_state.dock.open.shown().contains(&tab);
+    let shows = |tab: Tab| ui_state.shows_workspace && ui_state.dock.open.shown().contains(&tab);
     if !shows(Tab::Chain) && !shows(Tab::Ledger) {
         inspector.chain = server::chain(simulation, id, ui_state.blocks_to, Some(index));
     }
@@ -235,8 +235,9 @@ fn facts(simulation: &Simulation, block: &Block, is_committed: bool) -> Vec<Fact
     }
     facts.extend(is_committed.then(|| fact("Copies", count(simulation, block))));
     facts.push(fact("State", state(is_committed)));
-    facts.push(fact(HashLabel::Own.as_str(), short_hash(&block.hash().to_string())));
-    facts.push(fact(HashLabel::Parent.as_str(), short_hash(&header.parent.to_string())));
+    for (label, hash) in [("Hash", block.hash()), ("Parent", header.parent)] {
+        facts.push(Fact { is_hash: true, ..fact(label, short_hash(&hash.to_string())) });
+    }
     facts.push(fact("Nonce", header.nonce.to_string()));
     facts
 }

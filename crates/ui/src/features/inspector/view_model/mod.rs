@@ -44,7 +44,7 @@ impl Inspector {
         if let Some(question) = &ui_state.why {
             return Some(answer::of(simulation, question).typeset());
         }
-        let selection = ui_state.look.selection?;
+        let selection = ui_state.selection?;
         let inspector = match selection {
             Selection::Server(id) => {
                 server::of(simulation, id, ui_state.blocks_to, stored, &actions_of(id))
@@ -86,12 +86,12 @@ fn moment(trace: &Trace, event: EventId) -> Option<Moment> {
 }
 
 fn fact(what: &'static str, value: impl Into<String>) -> Fact {
-    Fact { what, at: None, value: value.into() }
+    Fact { what, at: None, value: value.into(), is_hash: false }
 }
 
 /// Creates a fact that links to the event since which it holds.
 fn since(what: &'static str, at: &Event, value: impl Into<String>) -> Fact {
-    Fact { what, at: Some(Moment::from(at)), value: value.into() }
+    Fact { what, at: Some(Moment::from(at)), value: value.into(), is_hash: false }
 }
 
 fn cause(at: &Event, text: impl Into<String>) -> Cause {

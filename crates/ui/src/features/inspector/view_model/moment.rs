@@ -38,7 +38,8 @@ impl Inspector {
         let refused = Some(charts.refused_near(time) as usize).filter(|refused| *refused > 0);
         let refused =
             refused.map(|refused| fact("Refused", count(refused, "payment") + " around then"));
-        let values = charts.charts.iter().map(|chart| fact(chart.title, chart.fact_at(time)));
+        let values =
+            charts.charts.iter().map(|chart| fact(chart.metric.title(), chart.fact_at(time)));
         let inspector = Self {
             facts: values.chain(refused).collect(),
             causes,
@@ -55,8 +56,7 @@ fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
     if leaders.is_empty() {
         return "Nothing could be committed, because there was no leader.".to_owned();
     }
-    let value =
-        |metric| charts.charts.iter().find(|chart| chart.metric() == Some(metric))?.at(time);
+    let value = |metric| charts.charts.iter().find(|chart| chart.metric == metric)?.at(time);
     let leaders = list_or_nobody(&leaders);
     let is_cut = faults.of_kind(FaultKind::Cut).next().is_some();
     match (value(Metric::Committed), value(Metric::Waiting)) {

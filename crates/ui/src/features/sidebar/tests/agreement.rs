@@ -1,12 +1,13 @@
 //! Tests that the sidebar, the inspector, the "Why?" answers, the diagram and the workspace views
 //! agree about the same moment.
 
+use crate::features::chain_strip::card::CardState;
 use crate::features::diagram::{BlockState, ClusterDiagram, Emphasis, Tone};
 use crate::features::inspector::Inspector;
 use crate::features::workspace::chain::chain;
 use crate::features::workspace::heights::BlocksPane;
 use crate::features::workspace::ledger::ledger;
-use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::standing::{Claim, Headline};
 use crate::testing::{act, fresh, history_of, run_ms};
 use crate::text::typeset::typeset;
@@ -23,10 +24,8 @@ use raftbank_why::{self as why, Question};
 use test_effort::effort;
 
 fn inspector(simulation: &Simulation, id: ServerId) -> String {
-    let view_state = ViewState { selection: Some(Selection::Server(id)), ..ViewState::default() };
-    Inspector::of(simulation, &UiState { look: view_state, ..UiState::default() }, &|_| None)
-        .unwrap()
-        .say
+    let selection = Some(Selection::Server(id));
+    Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None).unwrap().say
 }
 
 fn ledger_text(bank: &Branches) -> String {
@@ -68,10 +67,9 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
     assert!(format!("{:?}", chain(&bank, &UiState::default())).contains("S5 may drop it."));
     let why = why::answer(simulation.world(), simulation.trace(), &"S5 block 2".parse().unwrap());
     assert!(why.headline.contains("may be dropped"), "{}", why.headline);
-    let view_state =
-        ViewState { selection: Some(Selection::Block(s5, Index(2))), ..ViewState::default() };
+    let selection = Some(Selection::Block(s5, Index(2)));
     assert_eq!(
-        Inspector::of(simulation, &UiState { look: view_state, ..UiState::default() }, &|_| None)
+        Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None)
             .unwrap()
             .say,
         "S5 may drop this block, because the leader has another block\u{a0}2."
@@ -149,7 +147,7 @@ fn check_blocks(bank: &Branches, diagram: &ClusterDiagram, context: &str) {
             .filter_map(|server| server.block_at(height));
         let is_committed =
             known.chain(committed.block(height)).any(|known| known.hash() == block.hash);
-        assert_eq!(block.state.is_empty(), is_committed, "{context}: {block:?}");
+        assert_eq!(block.card.state == CardState::Committed, is_committed, "{context}: {block:?}");
         assert!(is_committed || has_leader, "{context}: {block:?}");
     }
     for (server, mark) in
@@ -179,8 +177,12 @@ fn all_parts_agree_at_random_moments() {
             let bank = Branches::new(replay.clone().into_history());
             let (simulation, world) = (bank.shown(), bank.shown().world());
             let context = format!("seed {seed} at {}", world.now());
-            let diagram =
-                ClusterDiagram::of(simulation, &ViewState::default(), &Emphasis::default(), None);
+            let diagram = ClusterDiagram::of(
+                simulation,
+                &DiagramState::default(),
+                &Emphasis::default(),
+                None,
+            );
             let commits = check_leadership(simulation, &diagram, &context);
             check_blocks(&bank, &diagram, &context);
             moments += 1;
@@ -208,7 +210,7 @@ fn a_server_that_was_shut_down_is_not_said_to_have_crashed() {
     let answer = why::answer(simulation.world(), simulation.trace(), &Question::Server(id));
     assert_eq!(answer.headline, sentence);
     let diagram =
-        ClusterDiagram::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
+        ClusterDiagram::of(&simulation, &DiagramState::default(), &Emphasis::default(), None);
     assert_eq!(
         format!("{:?}", diagram.servers[usize::from(id.number() - 1)])
             .matches("\"stopped\"")

@@ -67,10 +67,6 @@ pub struct ChainBlock {
     pub payments: usize,
     /// A server that still stores the block, if any.
     pub holder: Option<ServerId>,
-    /// The card's state as a CSS class of release 0.1.1, for `compat`: `p` if not known to be
-    /// committed, `wrong` if an edit invalidated its hash, `loose` if its parent hash does not
-    /// match, and otherwise empty. The page reads the state of `card`.
-    pub state: &'static str,
     /// A remark on the block, such as `mined again`. Usually empty.
     pub note: String,
     pub is_selected: bool,
@@ -85,7 +81,7 @@ pub fn chain(branches: &Branches, state: &UiState) -> Chain {
     let pane = state.dock.chain;
     let logs = Logs::with_commits(branches.shown());
     let main = MainChain::agreed(&logs);
-    let selected = state.look.selection.and_then(Selection::block);
+    let selected = state.selection.and_then(Selection::block);
 
     // Choose the visible indexes. A selected block is shown even if the chain ends before it.
     let (lowest, newest) = index_range(&main);
@@ -200,15 +196,11 @@ fn disk_row(
 
 impl ChainBlock {
     fn new(block: &Block, card: BlockCard, holder: Option<ServerId>, is_selected: bool) -> Self {
-        let (state, note) = match card.state {
-            CardState::Committed => ("", ""),
-            CardState::Mining(_)
-            | CardState::Pending
-            | CardState::Overwritten
-            | CardState::Lost => ("p", ""),
-            CardState::MinedAgain => ("", "mined again"),
-            CardState::Tampered => ("wrong", "tampered"),
-            CardState::Unlinked => ("loose", "parent does not match"),
+        let note = match card.state {
+            CardState::MinedAgain => "mined again",
+            CardState::Tampered => "tampered",
+            CardState::Unlinked => "parent does not match",
+            _ => "",
         };
         Self {
             height: block.height().0,
@@ -216,7 +208,6 @@ impl ChainBlock {
             hash: block.hash(),
             payments: block.body().transactions.len(),
             holder,
-            state,
             note: note.to_owned(),
             is_selected,
             card: BlockCard { holder, is_selected, ..card },

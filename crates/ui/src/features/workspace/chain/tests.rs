@@ -5,7 +5,7 @@ use super::{Chain, ChainBlock, chain, search};
 use crate::features::chain_strip::Strip;
 use crate::features::chain_strip::card::CardState;
 use crate::features::workspace::testing::{Bank, act, advance, from_history, with_diverged_leader};
-use crate::model::selection::{Selection, UiState, ViewState};
+use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::tamper::Tampering;
 use crate::platform::address::Display;
 use crate::testing::history_of;
@@ -22,7 +22,13 @@ fn render(chain: &Chain) -> String {
         let selected = if block.is_selected { "*" } else { "" };
         let note =
             if block.note.is_empty() { format!("term {}", block.term) } else { block.note.clone() };
-        format!("{selected}{} {} {note}", block.height, block.state)
+        let state = match block.card.state {
+            CardState::Committed | CardState::MinedAgain => "",
+            CardState::Tampered => "wrong",
+            CardState::Unlinked => "loose",
+            _ => "p",
+        };
+        format!("{selected}{} {state} {note}", block.height)
     };
     for row in &chain.rows {
         let blocks: Vec<String> = row.blocks.iter().map(format_block).collect();
@@ -42,7 +48,7 @@ fn render(chain: &Chain) -> String {
 }
 
 fn selected(selection: Option<Selection>) -> UiState {
-    UiState { look: ViewState { selection, ..ViewState::default() }, ..UiState::default() }
+    UiState { selection, ..UiState::default() }
 }
 
 #[test]

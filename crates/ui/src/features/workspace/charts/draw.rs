@@ -43,8 +43,10 @@ impl TimeView for Charts {
 
     fn name_of(&self, target: Target) -> Option<String> {
         let Target::Moment(time) = target else { return None };
-        let values =
-            self.charts.iter().map(|chart| format!("{} {}", chart.title, chart.words_at(time)));
+        let values = self
+            .charts
+            .iter()
+            .map(|chart| format!("{} {}", chart.metric.title(), chart.words_at(time)));
         let refused = Some(self.refused_near(time)).filter(|refused| *refused > 0);
         let values: Vec<String> =
             values.chain(refused.map(|count| format!("Refused {count}"))).collect();
@@ -70,7 +72,7 @@ impl TimeView for Charts {
 
             // Each chart has a line with its title, its subtitle if that fits, and its value.
             let top = (index / columns) as f64 * height;
-            let title = Label::name(left, top + 14.0, chart.title).aligned(Align::Start);
+            let title = Label::name(left, top + 14.0, chart.metric.title()).aligned(Align::Start);
             let subtitle_x = left + title.width() + 6.0;
             drawing.write(title);
             let label = Label::new(subtitle_x, top + 14.0, chart.about, Colour::FAINT);

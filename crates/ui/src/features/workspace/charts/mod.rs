@@ -10,7 +10,6 @@ use crate::features::workspace::axis::{Axis, TimeBounds, Window, source};
 use crate::features::workspace::faults::Faults;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::requests;
-use crate::text::string_enum;
 use pending::Levels;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::Simulation;
@@ -31,7 +30,7 @@ pub struct Charts {
 /// One metric over time.
 #[derive(Clone, Debug, Default)]
 pub struct Chart {
-    pub title: &'static str,
+    pub metric: Metric,
     /// The subtitle, such as `pending requests`.
     pub about: &'static str,
     /// Suffix of the values, such as ` ms`.
@@ -47,15 +46,28 @@ pub struct Chart {
     refusals: Vec<Point>,
 }
 
-string_enum! {
-    /// The quantity that a [`Chart`] shows, with its title.
-    pub(crate) enum Metric {
-        Latency = "Median latency",
-        Committed = "Committed",
-        Waiting = "Waiting",
-        Messages = "Messages",
-        Mining = "Mining",
-        Disk = "Largest disk",
+/// The quantity that a [`Chart`] shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Metric {
+    #[default]
+    Latency,
+    Committed,
+    Waiting,
+    Messages,
+    Mining,
+    Disk,
+}
+
+impl Metric {
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Latency => "Median latency",
+            Self::Committed => "Committed",
+            Self::Waiting => "Waiting",
+            Self::Messages => "Messages",
+            Self::Mining => "Mining",
+            Self::Disk => "Largest disk",
+        }
     }
 }
 
@@ -88,10 +100,6 @@ impl Charts {
 }
 
 impl Chart {
-    pub(crate) fn metric(&self) -> Option<Metric> {
-        Metric::parse(self.title)
-    }
-
     /// Returns the exact value at `time` if it is known, and else that of the interval around it.
     pub fn at(&self, time: Time) -> Option<f64> {
         self.exactly_at(time).or_else(|| self.point_at(time)?.value)
@@ -104,7 +112,7 @@ impl Chart {
 
     /// Whether a point counts the events of its interval. As a rate, one payment would read as several.
     fn is_count(&self) -> bool {
-        self.metric() == Some(Metric::Committed)
+        self.metric == Metric::Committed
     }
 
     /// Names the length of the interval around `time` if that is what a value refers to: ` in 400 ms`.
@@ -131,9 +139,7 @@ impl Chart {
         match self.at(time) {
             None => "no data".to_owned(),
             // These titles already say what is measured.
-            Some(_) if matches!(self.metric(), Some(Metric::Latency | Metric::Disk)) => {
-                self.words_at(time)
-            }
+            Some(_) if matches!(self.metric, Metric::Latency | Metric::Disk) => self.words_at(time),
             Some(value) if self.is_count() => {
                 format!("{}{}", count(value as usize, "payment"), self.interval_at(time))
             }
@@ -168,7 +174,7 @@ pub fn charts(branches: &Branches, state: &UiState) -> Charts {
     let world = branches.shown().world();
     let chart = |metric: Metric, about, unit, read: &dyn Fn(&Step) -> Option<f64>| {
         let points = steps.iter().map(|step| step.point(read(step)));
-        Chart { title: metric.as_str(), about, unit, points: points.collect(), ..Chart::default() }
+        Chart { metric, about, unit, points: points.collect(), ..Chart::default() }
     };
     let refusals = steps.iter().filter(|step| step.bucket.refused > 0);
     let refusals = refusals.map(|step| step.point(Some(step.bucket.refused.into())));
@@ -201,7 +207,7 @@ pub fn charts(branches: &Branches, state: &UiState) -> Charts {
             })
         },
     ];
-    let selected = match state.look.selection {
+    let selected = match state.selection {
         Some(Selection::Moment(time)) => Some(time),
         _ => None,
     };

@@ -58,7 +58,11 @@ fn the_number_of_points_is_bounded_at_any_zoom() {
 }
 
 fn waiting(charts: &Charts) -> &Chart {
-    charts.charts.iter().find(|chart| chart.title == "Waiting").expect("it is charted")
+    charts
+        .charts
+        .iter()
+        .find(|chart| chart.metric == super::Metric::Waiting)
+        .expect("it is charted")
 }
 
 /// Counts the pending requests in the clients' own lists.

@@ -47,7 +47,7 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
                 if let Some(index) = chart.index {
                     <em>{ entry(index, chart.term, state_of_block) }{ "its block" }</em>
                 }
-                <>{ for LEGEND.iter().filter(|_| !chart.is_refused_at_once).map(|(kind, label)| html! { <em><i class={classes!("bar", kind.as_str())}></i>{ *label }</em> }) }</>
+                <>{ for LEGEND.iter().filter(|_| !chart.is_refused_at_once).map(|(kind, label)| html! { <em><i class={classes!("bar", kind.class())}></i>{ *label }</em> }) }</>
                 <span></span>
                 { toggle("Zoom to replication", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
                 { toggle("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
@@ -112,7 +112,7 @@ fn waterfall(chart: &Waterfall, send: &Callback<Command>) -> Html {
 /// Renders one phase: its name, its duration, its bars and its note.
 fn row(row: &Row, send: &Callback<Command>) -> Html {
     let ends = row.bars.iter().map(|bar| bar.to).fold(0.0, f64::max);
-    let waits = row.bars.iter().any(|bar| bar.activity() == Some(Activity::Waiting));
+    let waits = row.bars.iter().any(|bar| bar.activity == Activity::Waiting);
     html! {
         <li>
             if let Some(event) = row.event {
@@ -135,9 +135,9 @@ fn row(row: &Row, send: &Callback<Command>) -> Html {
     }
 }
 
-fn bar(Bar { kind, from, to }: &Bar) -> Html {
+fn bar(Bar { activity, from, to }: &Bar) -> Html {
     let style = format!("left:{}%;width:{}%", percent(*from), percent(to - from));
-    html! { <i class={classes!("bar", *kind)} ~style={style}></i> }
+    html! { <i class={classes!("bar", activity.class())} ~style={style}></i> }
 }
 
 fn percent(part: f64) -> Decimal {

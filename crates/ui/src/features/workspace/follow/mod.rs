@@ -13,7 +13,6 @@ pub(crate) mod view_model;
 pub use crate::model::workspace::FollowState;
 
 use crate::model::workspace::requests::RequestSummary;
-use crate::text::string_enum;
 use raftbank_bank::bank::RequestId;
 
 /// View model of the Follow view.
@@ -78,29 +77,38 @@ pub struct Row {
 
 /// A bar between two positions on the axis.
 pub struct Bar {
-    /// CSS class of the activity, such as `waiting`.
-    pub kind: &'static str,
+    pub activity: Activity,
     pub from: f64,
     pub to: f64,
 }
 
-impl Bar {
-    fn activity(&self) -> Option<Activity> {
-        Activity::parse(self.kind)
-    }
+/// The meaning of a [`Bar`]. `Disk` is a write, and `Stored` its acknowledgement in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    Asked,
+    Waiting,
+    Mining,
+    Answered,
+    Refused,
+    Sent,
+    Lost,
+    Disk,
+    Stored,
 }
 
-string_enum! {
-    /// The meaning of a [`Bar`]. `Disk` is a write, and `Stored` its acknowledgement in flight.
-    enum Activity {
-        Asked = "asked",
-        Waiting = "waiting",
-        Mining = "mining",
-        Answered = "answered",
-        Refused = "refused",
-        Sent = "sent",
-        Lost = "lost",
-        Disk = "disk",
-        Stored = "stored",
+impl Activity {
+    /// Returns the CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Asked => "asked",
+            Self::Waiting => "waiting",
+            Self::Mining => "mining",
+            Self::Answered => "answered",
+            Self::Refused => "refused",
+            Self::Sent => "sent",
+            Self::Lost => "lost",
+            Self::Disk => "disk",
+            Self::Stored => "stored",
+        }
     }
 }

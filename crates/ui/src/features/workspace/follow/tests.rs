@@ -28,7 +28,7 @@ fn render(follow: &Follow) -> String {
             text += &row.name;
             text += &row.took.iter().map(|took| format!(" {took}")).collect::<String>();
             for bar in &row.bars {
-                text += &format!(" [{} {}-{}]", bar.kind, bar.from, bar.to);
+                text += &format!(" [{} {}-{}]", bar.activity.class(), bar.from, bar.to);
             }
             text += &row.note.iter().map(|note| format!(" {note}")).collect::<String>();
             text += "\n";

@@ -5,9 +5,7 @@
 use super::{Activity, Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::features::workspace::axis::{Window, round_step};
 use crate::model::queries::{is_refused_in, members};
-use crate::model::workspace::requests::{
-    LegKind, RequestStatus, RequestSummary, is_refused_at_once,
-};
+use crate::model::workspace::requests::{RequestStatus, RequestSummary, is_refused_at_once};
 use crate::text::prose::{number, out_of};
 use crate::text::time::format_time;
 use raftbank_bank::bank::{Operation, RequestId};
@@ -20,6 +18,7 @@ use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::{EventId, EventKind, Trace};
 use raftbank_text::thousands;
 use raftbank_view::Tally;
+use raftbank_why::LegKind;
 use raftbank_why::{BlockCopy, Leg, RequestPath, follow, took};
 
 /// Number of most recent requests that are listed.
@@ -94,7 +93,7 @@ fn waterfall(
     let id = request.request.id;
     let (zero, end) = (request.submitted_at, end(request, world.now()));
     let followed = &follow(world, trace, id)?;
-    let copying = followed.legs.iter().find(|leg| LegKind::of(leg) == Some(LegKind::Replication));
+    let copying = followed.legs.iter().find(|leg| leg.kind == LegKind::Replication);
 
     // The axis starts as the request's own duration, which `time_range` then widens or narrows.
     let window = Window { from: zero, to: end };
@@ -165,8 +164,7 @@ impl WaterfallBuilder<'_> {
     fn bar(&self, activity: Activity, from: Time, to: Option<Time>) -> Option<Bar> {
         let to = to.unwrap_or(self.world.now()).max(from);
         let is_there = from < self.window.to && to > self.window.from;
-        let kind = activity.as_str();
-        is_there.then(|| Bar { kind, from: self.position(from), to: self.position(to) })
+        is_there.then(|| Bar { activity, from: self.position(from), to: self.position(to) })
     }
 
     fn ticks(&self, zero: Time) -> Vec<(f64, String)> {
@@ -181,12 +179,12 @@ impl WaterfallBuilder<'_> {
     fn rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         for leg in &self.followed.legs {
-            match LegKind::of(leg) {
-                Some(LegKind::Replication) => {
+            match leg.kind {
+                LegKind::Replication => {
                     rows.extend(self.followed.copies.iter().map(|copy| self.replication_row(copy)));
                     rows.extend(self.missing_row(leg));
                 }
-                Some(LegKind::Held) => {}
+                LegKind::Held => {}
                 _ if leg.took == Span::ZERO && !leg.under_way => {}
                 _ => rows.extend(self.phase_row(leg)),
             }
@@ -238,16 +236,16 @@ impl WaterfallBuilder<'_> {
             let server = event_kind.and_then(EventKind::server).or(asked);
             server.map_or("a server".to_owned(), |id| id.to_string())
         };
-        let (kind, name, note) = match LegKind::of(leg) {
-            Some(LegKind::Channel) => {
+        let (kind, name, note) = match leg.kind {
+            LegKind::Channel => {
                 let is_relayed = matches!(self.last_sender(leg), Some(Endpoint::Server(_)));
                 let through = is_relayed.then(|| leg.text.clone());
                 (Activity::Asked, format!("{client} to {}", server_of(last)), through)
             }
-            Some(LegKind::Mempool) => {
+            LegKind::Mempool => {
                 (Activity::Waiting, format!("queued at {}", server_of(first)), None)
             }
-            Some(LegKind::Mining) => {
+            LegKind::Mining => {
                 let height = match first {
                     Some(EventKind::Server(_, Fact::MiningBegan { height, .. })) => {
                         format!(" block {height}")
@@ -258,8 +256,8 @@ impl WaterfallBuilder<'_> {
                     self.mined().map(|(_, hashes)| format!("{} hashes", thousands(hashes)));
                 (Activity::Mining, format!("{} mines{height}", server_of(first)), hashes)
             }
-            Some(LegKind::Confirmation) => (Activity::Sent, "confirms leadership".to_owned(), None),
-            Some(LegKind::Reply) => {
+            LegKind::Confirmation => (Activity::Sent, "confirms leadership".to_owned(), None),
+            LegKind::Reply => {
                 let is_refusal = match first {
                     Some(EventKind::Server(_, Fact::Replied(reply))) => {
                         RequestStatus::of_verdict(reply.verdict).is_refused()

@@ -113,7 +113,7 @@ pub fn history(branches: &Branches, state: &UiState) -> History {
         clients: clients.collect(),
         faults: Faults::of(branches, &axis.window),
         axis,
-        selected: state.look.selection,
+        selected: state.selection,
     }
 }
 

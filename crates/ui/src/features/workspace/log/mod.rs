@@ -72,7 +72,7 @@ pub struct Line {
 pub fn log(simulation: &Simulation, state: &UiState) -> Log {
     let (trace, query) = (simulation.trace(), &state.dock.query);
     let wanted = SearchTerms::new(&query.text);
-    let selection = state.look.selection;
+    let selection = state.selection;
 
     // A selected block is recognised in the events by its hash.
     let place = selection.and_then(Selection::block);

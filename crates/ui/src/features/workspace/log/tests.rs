@@ -26,7 +26,7 @@ fn eventful_run() -> Bank {
 fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Log {
     let mut watch = UiState::default();
     watch.dock.query = Query { text: text.to_owned(), everything, pages: 1 };
-    watch.look.selection = selection;
+    watch.selection = selection;
     log(bank.shown(), &watch)
 }
 

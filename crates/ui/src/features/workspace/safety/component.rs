@@ -10,9 +10,8 @@ use raftbank_text::{plural, thousands};
 use yew::prelude::*;
 
 pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
-    let count = |result: CheckResult| safety.count(result.as_str());
-    let (holds, violated) = (count(CheckResult::Holds), count(CheckResult::Violated));
-    let untested = match count(CheckResult::Untested) {
+    let (holds, violated) = (safety.count(CheckResult::Holds), safety.count(CheckResult::Violated));
+    let untested = match safety.count(CheckResult::Untested) {
         0 => None,
         1 => Some("1 invariant has not been tested in this run".to_owned()),
         more => Some(format!("{more} invariants have not been tested in this run")),
@@ -41,15 +40,14 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
 }
 
 fn view(row: &InvariantRow, send: &Callback<Command>) -> Html {
-    // The checkers call an invariant a `Property`, and a selected one is a `Selection::Promise`.
     let property = row.property;
-    let (icon, tested) = match row.result() {
-        Some(CheckResult::Holds) => (Icon::Tick.view(), thousands(row.checked)),
-        Some(CheckResult::Violated) => (Icon::Warning.view(), "violated".to_owned()),
-        Some(CheckResult::Untested) | None => (Html::default(), "untested".to_owned()),
+    let (icon, tested) = match row.result {
+        CheckResult::Holds => (Icon::Tick.view(), thousands(row.checked)),
+        CheckResult::Violated => (Icon::Warning.view(), "violated".to_owned()),
+        CheckResult::Untested => (Html::default(), "untested".to_owned()),
     };
     html! {
-        <li key={property.title()} class={row.state}>
+        <li key={property.title()} class={row.result.class()}>
             <button type="button" aria-pressed={row.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Promise(property))))}>
                 <i>{ icon }</i><b>{ property.title() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
             </button>

@@ -4,7 +4,6 @@
 pub(crate) mod component;
 
 use crate::model::selection::Selection;
-use crate::text::string_enum;
 use raftbank_sim::check::Property;
 use raftbank_sim::sim::Simulation;
 
@@ -59,23 +58,26 @@ pub struct InvariantRow {
     pub property: Property,
     /// Number of times the checker had something to compare.
     pub checked: u64,
-    /// CSS class of the result: `holds`, `untested` or `broken` (violated).
-    pub state: &'static str,
+    pub result: CheckResult,
     pub is_selected: bool,
 }
 
-string_enum! {
-    /// The result of an invariant's checker.
-    enum CheckResult {
-        Holds = "holds",
-        Untested = "untested",
-        Violated = "broken",
-    }
+/// The result of an invariant's checker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckResult {
+    Holds,
+    Untested,
+    Violated,
 }
 
-impl InvariantRow {
-    fn result(&self) -> Option<CheckResult> {
-        CheckResult::parse(self.state)
+impl CheckResult {
+    /// Returns the CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Holds => "holds",
+            Self::Untested => "untested",
+            Self::Violated => "broken",
+        }
     }
 }
 
@@ -84,7 +86,7 @@ impl Safety {
         let verdicts: Vec<_> = simulation.checkers().verdicts().collect();
         let row = |property: &Property| {
             let verdict = verdicts.iter().find(|verdict| verdict.property == *property)?;
-            let state = match (verdict.violation, verdict.checked) {
+            let result = match (verdict.violation, verdict.checked) {
                 (Some(_), _) => CheckResult::Violated,
                 (None, 0) => CheckResult::Untested,
                 // A checker that cannot tell has not shown that its invariant holds.
@@ -94,7 +96,7 @@ impl Safety {
             Some(InvariantRow {
                 property: *property,
                 checked: verdict.checked,
-                state: state.as_str(),
+                result,
                 is_selected: selection == Some(Selection::Promise(*property)),
             })
         };
@@ -104,8 +106,8 @@ impl Safety {
         }
     }
 
-    pub fn count(&self, state: &str) -> usize {
-        self.groups.iter().flat_map(|(_, all)| all).filter(|row| row.state == state).count()
+    pub fn count(&self, result: CheckResult) -> usize {
+        self.groups.iter().flat_map(|(_, all)| all).filter(|row| row.result == result).count()
     }
 }
 
@@ -120,15 +122,19 @@ mod tests {
         let config = Config { rules: Rules::ALL_ON.without(Rule::PreVote), ..Config::default() };
         let mut simulation = Simulation::new(config, 42, Disks::default()).expect("it is valid");
         let all = Property::ALL.len();
-        assert_eq!(Safety::of(&simulation, None).count("broken"), 0);
+        assert_eq!(Safety::of(&simulation, None).count(CheckResult::Violated), 0);
         simulation.run_until(Time::ZERO + Span::secs(1));
         let selected = Selection::Promise(Property::TrueSnapshot);
         let safety = Safety::of(&simulation, Some(selected));
-        let (holds, untested) = (safety.count("holds"), safety.count("untested"));
+        let (holds, untested) =
+            (safety.count(CheckResult::Holds), safety.count(CheckResult::Untested));
         assert_eq!(holds + untested, all);
         let rows = || safety.groups.iter().flat_map(|(_, all)| all);
         let snapshot = rows().find(|row| row.is_selected).expect("one is selected");
-        assert_eq!((snapshot.property, snapshot.state), (Property::TrueSnapshot, "untested"));
-        assert!(rows().all(|row| (row.checked == 0) == (row.state == "untested")));
+        assert_eq!(
+            (snapshot.property, snapshot.result),
+            (Property::TrueSnapshot, CheckResult::Untested)
+        );
+        assert!(rows().all(|row| (row.checked == 0) == (row.result == CheckResult::Untested)));
     }
 }

@@ -34,7 +34,7 @@ pub fn diagram(branches: &Branches, state: &UiState) -> Diagram {
     let simulation = source(branches);
     let axis = Axis::new(state.dock.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
     let window = axis.window;
-    let selection = state.look.selection;
+    let selection = state.selection;
 
     // Event ids are consecutive, so two of them tell how many events the window holds.
     let trace = simulation.trace();

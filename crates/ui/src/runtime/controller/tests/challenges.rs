@@ -4,7 +4,7 @@ use super::browser::{act, open};
 use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::controls::Controls;
 use crate::model::command::{Command, DiagramCommand, LessonCommand};
-use crate::model::selection::{Pane, ViewState};
+use crate::model::selection::{DiagramState, Pane};
 use crate::runtime::controller::Controller;
 use raftbank_scenario::library::Chapter;
 use raftbank_scenario::parse_action;
@@ -62,9 +62,9 @@ fn every_challenge_offers_the_gestures_that_it_names_and_no_forbidden_one() {
         let may_drag = controller.allows(&[parse_action("partition S1 | S2 S3").unwrap()]);
         let (simulation, emphasis) = (controller.simulation(), &controller.screen.state.emphasis);
         for pane in [Pane::new(928, 596), Pane::new(928, 424), Pane::new(390, 430)] {
-            let (view_state, page) =
-                (ViewState { pane, ..ViewState::default() }, controller.page_context());
-            let diagram = ClusterDiagram::on_page(simulation, &view_state, emphasis, page, None);
+            let (diagram_state, page) =
+                (DiagramState { pane, ..DiagramState::default() }, controller.page_context());
+            let diagram = ClusterDiagram::on_page(simulation, &diagram_state, emphasis, page, None);
             let controls = Controls::of(simulation, &diagram);
             let context = format!("{} in {pane:?}", entry.name);
             assert!(may_drag || controls.drag_hint.is_none(), "{context}");

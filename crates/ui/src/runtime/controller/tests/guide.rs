@@ -7,7 +7,7 @@ use crate::features::chain_strip::{MemberBlocks, Strip};
 use crate::features::diagram::ClusterDiagram;
 use crate::model::command::{Command, Travel};
 use crate::model::pointer::Target;
-use crate::model::selection::{Pane, Selection, ViewState};
+use crate::model::selection::{DiagramState, Pane, Selection};
 use crate::model::shortcuts::Shortcut;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
@@ -105,9 +105,9 @@ pub(super) fn is_ringed_on_a_phone(controller: &Controller) -> bool {
         context.pointed,
     );
     let pane = Pane::new(390, if strip.is_some() { 196 } else { 292 });
-    let view_state = ViewState { pane, ..controller.diagram_view_state() };
+    let diagram_state = DiagramState { pane, ..controller.diagram_state() };
     let diagram =
-        ClusterDiagram::on_page(controller.simulation(), &view_state, emphasis, context, None);
+        ClusterDiagram::on_page(controller.simulation(), &diagram_state, emphasis, context, None);
     let mut cards = strip
         .iter()
         .flat_map(|strip| strip.cards.iter().chain(strip.fork.iter().flat_map(|fork| &fork.cards)));

@@ -104,7 +104,7 @@ fn a_phone_keeps_the_diagram_unless_a_step_needs_the_ledger() {
             controller.open_lesson(lesson, step);
             controller.follow_step_view();
             assert_eq!(
-                controller.screen.state.look.workspace,
+                controller.screen.state.shows_workspace,
                 needs_ledger || size == ScreenSize::Wide,
                 "{lesson}"
             );

@@ -103,7 +103,7 @@ fn no_other_key_takes_a_question_away() {
             (&slide, turn),
             "{key}"
         );
-        assert_eq!(controller.screen.state.look.selection, None, "{key}");
+        assert_eq!(controller.screen.state.selection, None, "{key}");
     }
 }
 
@@ -131,11 +131,11 @@ fn the_picture_of_a_question_passes_no_verdict() {
             steps.enumerate().filter_map(|(step, asks)| asks.then_some(step)).collect();
         for step in asking {
             controller.open_lesson(entry.name, step);
-            let (view_state, emphasis) =
-                (controller.diagram_view_state(), &controller.screen.state.emphasis);
+            let (diagram_state, emphasis) =
+                (controller.diagram_state(), &controller.screen.state.emphasis);
             let diagram = ClusterDiagram::on_page(
                 controller.simulation(),
-                &view_state,
+                &diagram_state,
                 emphasis,
                 controller.page_context(),
                 None,

@@ -27,8 +27,8 @@ fn the_workspace_closes_only_the_panels_that_would_cover_it() {
         let mut controller = open();
         controller.send(Command::Show(Some(panel)));
         controller.send(Command::Work(true));
-        assert!(controller.screen.state.look.workspace);
-        assert_eq!(controller.screen.state.look.panel.is_some(), stays, "{panel:?}");
+        assert!(controller.screen.state.shows_workspace);
+        assert_eq!(controller.screen.state.panel.is_some(), stays, "{panel:?}");
     }
 }
 
@@ -38,8 +38,11 @@ fn escape_closes_one_thing_at_a_time() {
     controller.send(Command::All(vec![Command::Work(true), select_server(), open_payment_form()]));
     for expected in [[false, true, true], [false, false, true], [false, false, false]] {
         controller.send(Command::Press(Shortcut::Back, None));
-        let look = controller.screen.state.look;
-        assert_eq!([look.paying.is_some(), look.selection.is_some(), look.workspace], expected);
+        let state = &controller.screen.state;
+        assert_eq!(
+            [state.paying.is_some(), state.selection.is_some(), state.shows_workspace],
+            expected
+        );
     }
 }
 
@@ -49,7 +52,7 @@ fn a_selection_closes_the_payment_form_only_on_a_phone() {
         let mut controller = Browser { size, ..Browser::default() }.open(Display::Page);
         controller.send(open_payment_form());
         controller.send(select_server());
-        assert_eq!(controller.screen.state.look.paying.is_some(), stays, "{size:?}");
+        assert_eq!(controller.screen.state.paying.is_some(), stays, "{size:?}");
     }
 }
 
@@ -89,7 +92,7 @@ fn closing_the_menu_returns_to_learn() {
     controller.send(Command::Learn);
     controller.send(Command::Show(Some(Panel::Menu)));
     controller.send(Command::Show(None));
-    assert_eq!(controller.screen.state.look.panel, Some(Panel::Learn));
+    assert_eq!(controller.screen.state.panel, Some(Panel::Learn));
 }
 
 #[test]
@@ -98,7 +101,7 @@ fn presentation_mode_clears_the_selection_and_goes_into_the_address() {
     controller.send(select_server());
     controller.send(Command::Display(Display::Lecture));
     assert_eq!(controller.screen.display, Display::Lecture);
-    assert_eq!(controller.screen.state.look.selection, None);
+    assert_eq!(controller.screen.state.selection, None);
     assert!(matches!(controller.effects.back(), Some(Effect::ShowDisplay)));
 }
 

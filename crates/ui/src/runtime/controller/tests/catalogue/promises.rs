@@ -99,7 +99,7 @@ fn keeps_its_word(tab: &mut Tab, label: &str) -> bool {
         "Stop the random faults" => tab.world().chaos() == Chaos::Off,
         "Check the signatures" => matches!(*page.narration, Narration::SignatureCheck(_)),
         "Show it" => matches!(page.sidebar, Sidebar::Inspector { .. }),
-        "See them all" => page.state.look.workspace,
+        "See them all" => page.state.shows_workspace,
         _ => match label.split(' ').collect::<Vec<_>>()[..] {
             ["Show", "the", ..] => matches!(*page.narration, Narration::Alarm(_)),
             ["Go", "to" | "one", ..] => tab.world().turn() < turn,

@@ -11,7 +11,7 @@ use crate::features::narrator::Narration;
 use crate::features::sidebar::Suggestion;
 use crate::features::tracker::Tracker;
 use crate::model::queries::rules;
-use crate::model::selection::{Pane, ViewState};
+use crate::model::selection::{DiagramState, Pane};
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
 use raftbank_bank::base::AccountId;
 
@@ -132,10 +132,10 @@ fn tracker(tracker: &Tracker) -> String {
 
 /// Adds the captions and the cards, as a laptop has them.
 fn picture(controller: &Controller, lines: &mut Vec<String>) {
-    let view_state = ViewState { pane: Pane::new(928, 424), ..controller.diagram_view_state() };
+    let diagram_state = DiagramState { pane: Pane::new(928, 424), ..controller.diagram_state() };
     let diagram = ClusterDiagram::on_page(
         controller.simulation(),
-        &view_state,
+        &diagram_state,
         &controller.screen.state.emphasis,
         controller.page_context(),
         None,

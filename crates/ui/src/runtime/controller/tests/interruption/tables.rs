@@ -118,7 +118,7 @@ const COMPARE: Move = Do("open Compare", |tab| {
 });
 
 const BANKS: Move = Do("open Your banks", |tab| {
-    (tab.controller.screen.state.look.panel != Some(Panel::Banks))
+    (tab.controller.screen.state.panel != Some(Panel::Banks))
         .then_some(Command::Show(Some(Panel::Banks)))
 });
 

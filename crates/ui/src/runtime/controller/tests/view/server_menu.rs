@@ -57,7 +57,7 @@ fn each_move_is_one_action_and_the_last_one_heals() {
     choose(controller, "S2", "Join S1 and S3");
     choose(controller, "S4", "Join S1, S2 and S3");
     assert_eq!(choose(controller, "S5", "Join S1, S2, S3 and S4"), ["heal"]);
-    assert_eq!(controller.screen.state.look.selection, None, "the result stays in view");
+    assert_eq!(controller.screen.state.selection, None, "the result stays in view");
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn an_open_inspector_follows_and_escape_closes_the_menu_first() {
     assert_eq!(controller.server_with_menu(), Some(id("S2")));
     controller.send(Command::Press(Shortcut::Back, None));
     assert_eq!(controller.server_with_menu(), None);
-    assert_eq!(controller.screen.state.look.selection, Some(Selection::Server(id("S2"))));
+    assert_eq!(controller.screen.state.selection, Some(Selection::Server(id("S2"))));
 }
 
 #[test]
@@ -108,8 +108,13 @@ fn the_tour_begins_with_one_server_that_has_nobody_to_be_cut_off_from() {
     controller.open_lesson(TOUR, 0);
     let page = controller.page_context();
     let state = &controller.screen.state;
-    let diagram =
-        ClusterDiagram::on_page(controller.simulation(), &state.look, &state.emphasis, page, None);
+    let diagram = ClusterDiagram::on_page(
+        controller.simulation(),
+        &state.diagram(),
+        &state.emphasis,
+        page,
+        None,
+    );
     assert_eq!(diagram.servers.len(), 1);
     press(controller, "S1");
     assert_eq!(labels(controller), ["Crash S1", "Inspect"]);
@@ -123,7 +128,7 @@ fn a_challenge_offers_what_it_allows_or_else_the_inspector() {
         controller.open_lesson(lesson.name, 0);
         press(controller, "S1");
         if controller.server_with_menu().is_none() {
-            assert_eq!(controller.screen.state.look.selection, Some(Selection::Server(id("S1"))));
+            assert_eq!(controller.screen.state.selection, Some(Selection::Server(id("S1"))));
             without_menu += 1;
         }
         for entry in controller.server_menu(id("S1")).entries {
@@ -170,7 +175,7 @@ fn the_menu_the_inspector_the_palette_and_the_keys_do_the_same() {
         assert_eq!(controller.command_for(shortcut, None).as_ref(), Some(&command));
 
         controller.send(command);
-        assert_eq!(controller.screen.state.look.selection, selection, "the inspector stays");
+        assert_eq!(controller.screen.state.selection, selection, "the inspector stays");
     }
 }
 
@@ -183,5 +188,5 @@ fn an_entry_closes_a_panel_but_a_new_version_does_not_close_the_menu() {
     controller.send(Command::OfferNewVersion);
     assert_eq!(controller.server_with_menu(), Some(id("S2")));
     choose(controller, "S2", "Resume S2");
-    assert_eq!(controller.screen.state.look.panel, None);
+    assert_eq!(controller.screen.state.panel, None);
 }
