@@ -146,7 +146,7 @@ fn doing_nothing_fails_and_no_single_action_beats_the_solution_exhaustively() {
         }
 
         // Try each number of actions below that of the reference solution.
-        let shorter = (1..challenge.deeds.min(most + 1))
+        let shorter = (1..challenge.actions.min(most + 1))
             .find_map(|actions| start.search(actions, moments, ""));
         shorter.map_or(Ok(()), |actions| Err(format!("this is enough:\n{}", actions.join("\n"))))
     });

@@ -134,9 +134,9 @@ fn snapshots_installed(
     let mut seen = simulation.trace().last_id();
     let mut installed = 0;
     while simulation.step_by(limit) {
-        let events = simulation.trace().after(seen).map(|event| &event.what);
+        let events = simulation.trace().after(seen).map(|event| &event.kind);
         installed += events
-            .filter(|what| matches!(what, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if *who == id(3)))
+            .filter(|kind| matches!(kind, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if *who == id(3)))
             .count();
         seen = simulation.trace().last_id();
         inspect(simulation);

@@ -264,7 +264,7 @@ fn a_run_from_before_the_first_release_plays_to_its_end() {
     let text = read("../data/golden/run_v1.json");
     let run = Run::from_json(&text).unwrap();
     assert_eq!((run.config.servers, run.seed, run.actions.len()), (3, 2, 5));
-    assert_eq!((run.seal, run.name.as_deref(), run.look.is_plain()), (None, None, true));
+    assert_eq!((run.seal, run.name.as_deref(), run.initial_view.is_plain()), (None, None, true));
     let replay = open(&text).unwrap();
     let world = replay.simulation().world();
     assert_eq!((world.now(), world.actions().len()), (run.until, 5));

@@ -101,7 +101,7 @@ impl Bank {
 
     /// The memberships that S1 has had, without the joint ones.
     fn memberships(&self) -> Vec<String> {
-        let changes = self.0.trace().iter().filter_map(|event| match &event.what {
+        let changes = self.0.trace().iter().filter_map(|event| match &event.kind {
             EventKind::Server(server, Fact::MembershipChanged(new)) if *server == id(1) => {
                 Some(new)
             }

@@ -65,7 +65,7 @@ fn assert_chains_prove_commits(simulation: &Simulation, name: &str) {
 
 fn has_refusal(simulation: &Simulation) -> bool {
     let mut events = simulation.trace().iter();
-    events.any(|event| matches!(event.what, EventKind::Server(_, Fact::BlockRefused { .. })))
+    events.any(|event| matches!(event.kind, EventKind::Server(_, Fact::BlockRefused { .. })))
 }
 
 #[test]

@@ -176,7 +176,7 @@ fn false_claim(simulation: &Simulation, claim: &Claim) -> Option<String> {
         }),
         Claim::Down { server } => raft(server).is_none(),
         Claim::Voted { voter, candidate } => simulation.trace().iter().any(|event| {
-            let EventKind::Server(who, Fact::Voted(_, whom)) = &event.what else { return false };
+            let EventKind::Server(who, Fact::Voted(_, whom)) = &event.kind else { return false };
             (who, whom) == (voter, candidate)
         }),
         Claim::NoVote { voter, candidate } => raft(candidate).is_none_or(|raft| {
@@ -192,7 +192,7 @@ fn false_claim(simulation: &Simulation, claim: &Claim) -> Option<String> {
         }
         Claim::Committed { height, hash: Some(hash) } => {
             let applied = |event: &Event| {
-                let EventKind::Server(_, Fact::Applied { block, .. }) = &event.what else {
+                let EventKind::Server(_, Fact::Applied { block, .. }) = &event.kind else {
                     return false;
                 };
                 block.hash() == *hash
@@ -215,7 +215,7 @@ fn false_claim(simulation: &Simulation, claim: &Claim) -> Option<String> {
         }),
         Claim::Refused { server, height } => {
             let refused = |event: &Event| {
-                let EventKind::Server(who, Fact::BlockRefused { height: index, .. }) = &event.what
+                let EventKind::Server(who, Fact::BlockRefused { height: index, .. }) = &event.kind
                 else {
                     return false;
                 };

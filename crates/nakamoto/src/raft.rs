@@ -163,8 +163,8 @@ impl RaftSide {
     }
 
     /// Returns whether the event may have changed the state of a server or a payment.
-    fn observe_event(&mut self, Event { at, cause, what, .. }: Event) -> bool {
-        match what {
+    fn observe_event(&mut self, Event { at, cause, kind, .. }: Event) -> bool {
+        match kind {
             EventKind::Acted(action) => match *action {
                 // Requests are passed on from their client's event, which has their number.
                 Action::Submit { via, .. } => self.via = via,

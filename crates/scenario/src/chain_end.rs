@@ -70,7 +70,7 @@ impl fmt::Display for ChainEnd {
 
 impl BankChain {
     pub(super) fn observe(&mut self, event: &Event, committed: &Committed) {
-        let EventKind::Server(_, Fact::Applied { block, balances }) = &event.what else { return };
+        let EventKind::Server(_, Fact::Applied { block, balances }) = &event.kind else { return };
         let height = block.height();
         if let Some((agreed, expected)) = committed.block(height).zip(committed.balances_at(height))
         {

@@ -287,11 +287,11 @@ fn name<'a>(cursor: &mut Cursor<'a>, expected: &str) -> Result<&'a str, Scenario
 /// Parses a number with an optional operator before it. `subject` builds the plain condition.
 fn compared(
     cursor: &mut Cursor<'_>,
-    what: &str,
+    expected: &str,
     subject: &dyn Fn(u64) -> Condition,
 ) -> Result<Condition, ScenarioError> {
     let Some(operator) = Operator::take(cursor) else {
-        return whole_number(cursor, what).map(subject);
+        return whole_number(cursor, expected).map(subject);
     };
     let bound = whole_number(cursor, "a number to compare with")?;
     Ok(Condition::Compare(Comparison { subject: Box::new(subject(bound)), operator, bound }))
@@ -308,11 +308,11 @@ fn one_block(cursor: &mut Cursor<'_>) -> Result<Index, ScenarioError> {
     whole_number(cursor, AN_INDEX).map(Index)
 }
 
-/// Consumes a number in plain digits. `what` describes it for the error.
-pub(super) fn whole_number(cursor: &mut Cursor<'_>, what: &str) -> Result<u64, ScenarioError> {
+/// Consumes a number in plain digits. `expected` describes it for the error.
+pub(super) fn whole_number(cursor: &mut Cursor<'_>, expected: &str) -> Result<u64, ScenarioError> {
     let parsed = cursor.peek().and_then(|word| number(word.text));
-    let parsed = parsed.ok_or_else(|| cursor.unexpected(what))?;
-    cursor.word(what)?;
+    let parsed = parsed.ok_or_else(|| cursor.unexpected(expected))?;
+    cursor.word(expected)?;
     Ok(parsed)
 }
 

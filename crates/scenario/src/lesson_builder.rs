@@ -241,8 +241,9 @@ impl LessonBuilder {
 
     pub(super) fn set_goal(&mut self, line: usize, goal: &Goal, at: &Simulation, past: &Past) {
         let from = Moment::of(at);
-        // `deeds`, the number of actions in the solution, is known only at the end of the run.
-        let challenge = Challenge { goal: goal.clone(), from, past: past.for_attempt(), deeds: 0 };
+        // `actions`, the number of actions in the solution, is known only at the end of the run.
+        let challenge =
+            Challenge { goal: goal.clone(), from, past: past.for_attempt(), actions: 0 };
         self.challenge = Some((line, challenge));
     }
 
@@ -290,8 +291,8 @@ impl LessonBuilder {
     pub(super) fn into_playback(self, scenario: &Scenario, simulation: &Simulation) -> Playback {
         let end = Moment::of(simulation);
         let challenge = self.challenge.map(|(_, challenge)| {
-            let deeds = end.actions - challenge.from.actions;
-            Challenge { deeds, ..challenge }
+            let actions = end.actions - challenge.from.actions;
+            Challenge { actions, ..challenge }
         });
         let summary = Some(scenario.claim.as_str()).filter(|comment| !comment.is_empty());
         let mut steps = self.steps;

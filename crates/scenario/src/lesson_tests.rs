@@ -246,7 +246,7 @@ fn a_solution_must_reach_its_goal_without_forbidden_actions() {
         prepared(&goal("forbid crash S1\nforbid more than 4 cut\nsolution\nisolate S1\nrun 3s"));
     let challenge = met.challenge.as_ref().expect("there is a goal");
     assert_eq!(challenge.goal.forbidden.len(), 2);
-    assert_eq!(challenge.deeds, 1);
+    assert_eq!(challenge.actions, 1);
     let world = replayed(challenge.from.part_of(&met.run).replay().unwrap());
     let attempt = Attempt::begin(challenge.goal.clone(), world.world());
     let allows = |action: &str| attempt.allows(&parse_action(action).unwrap());

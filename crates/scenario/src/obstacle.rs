@@ -121,9 +121,7 @@ fn not_violated(property: Property) -> String {
     match property {
         Property::ElectionSafety => "No term has had two leaders.".to_owned(),
         Property::Linearizability => "No client has been given an outdated answer.".to_owned(),
-        Property::AcknowledgedStays => {
-            "No payment has vanished after it was acknowledged.".to_owned()
-        }
+        Property::DurableReplies => "No payment has vanished after it was acknowledged.".to_owned(),
         _ => format!("This still holds: {}", property.meaning()),
     }
 }

@@ -89,7 +89,7 @@ impl Past {
     }
 
     fn observe(&mut self, event: &Event) {
-        let EventKind::Server(server, fact) = &event.what else { return };
+        let EventKind::Server(server, fact) = &event.kind else { return };
         match fact {
             Fact::Recovered { snapshot, blocks, .. } => {
                 let base = snapshot.as_ref().map_or(0, |checkpoint| checkpoint.height().0);

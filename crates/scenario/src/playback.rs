@@ -79,7 +79,7 @@ pub struct Challenge {
     /// The run's history up to that moment.
     pub past: Past,
     /// The number of actions in the reference solution.
-    pub deeds: usize,
+    pub actions: usize,
 }
 
 /// A played scenario, ready to be shown.

@@ -23,7 +23,7 @@ pub(super) struct Tally {
 
 impl Tally {
     pub(super) fn observe(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Client(_, client::Event::Submitted { request, .. })
                 if request.operation != Operation::Balance =>
             {

@@ -75,7 +75,7 @@ enum Line {
 impl Transcript {
     /// Processes the next event.
     pub(super) fn observe(&mut self, event: &Event, world: &World) {
-        match &event.what {
+        match &event.kind {
             EventKind::Client(_, event) => self.observe_client(event),
             EventKind::Server(server, Fact::Recovered { term, snapshot, blocks, .. }) => {
                 let base = snapshot.as_ref().map_or(0, |checkpoint| checkpoint.height().0);
@@ -149,7 +149,7 @@ impl Transcript {
     /// Reports a violated invariant, unless it was reported before.
     pub(super) fn broken(&mut self, violation: &Violation) {
         if self.broken.insert(violation.property) {
-            self.add(format!("BROKEN: {}: {}", violation.property, violation.what));
+            self.add(format!("BROKEN: {}: {}", violation.property, violation.text));
         }
     }
 

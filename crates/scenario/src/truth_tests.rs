@@ -44,7 +44,7 @@ struct Truth {
 impl Truth {
     fn update(&mut self, simulation: &Simulation) {
         for event in simulation.trace().after(self.seen) {
-            match &event.what {
+            match &event.kind {
                 EventKind::Server(_, Fact::Committed(height)) => {
                     self.reported = self.reported.max(height.0)
                 }

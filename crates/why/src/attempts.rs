@@ -104,7 +104,7 @@ impl<'a> RequestHistory<'a> {
             // If this server passed the request on in time, the search continues at the next.
             let relayed = self.events.iter().find(|event| {
                 (arrival.id..retry.id).contains(&event.id)
-                    && matches!(&event.what, EventKind::Sent(relay)
+                    && matches!(&event.kind, EventKind::Sent(relay)
                         if relay.from == tracked.envelope.to && matches!(*relay.packet, Packet::Relay { .. }))
             });
             match relayed.and_then(|sent| self.context.track(sent)) {
@@ -165,7 +165,7 @@ impl<'a> RequestHistory<'a> {
     fn holders(&self, first: ServerId, sent: &Event) -> Vec<ServerId> {
         let mut holders = vec![first];
         for event in self.events.iter().filter(|event| event.id > sent.id) {
-            if let EventKind::Server(who, Fact::Relayed(_, to)) = &event.what
+            if let EventKind::Server(who, Fact::Relayed(_, to)) = &event.kind
                 && holders.last() == Some(who)
             {
                 holders.push(*to);
@@ -176,6 +176,6 @@ impl<'a> RequestHistory<'a> {
 }
 
 fn carries_balance_check(event: &Event) -> bool {
-    let request = event.what.envelope().and_then(|envelope| request_in(&envelope.packet));
+    let request = event.kind.envelope().and_then(|envelope| request_in(&envelope.packet));
     request.is_some_and(|request| request.operation == Operation::Balance)
 }

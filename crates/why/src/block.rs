@@ -78,7 +78,7 @@ pub(crate) fn answer_hash(context: &ExplainContext<'_>, prefix: &str) -> Answer 
     }
 
     // Otherwise only the trace remembers it. It was either committed and compacted, or lost.
-    let found = context.events_newest_first().find_map(|event| match &event.what {
+    let found = context.events_newest_first().find_map(|event| match &event.kind {
         EventKind::Server(id, Fact::Appended(block) | Fact::Mined { block, .. }) => {
             is_match(block).then(|| (*id, block.clone()))
         }

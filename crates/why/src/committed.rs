@@ -35,7 +35,7 @@ pub(crate) fn is_surely_uncommitted(context: &ExplainContext<'_>, block: &Block)
     let mined = mined(context, block.hash()).map(|(event, ..)| event.id);
     let mut since = context.trace.after(mined.unwrap_or_default());
     let was_reached = since.any(
-        |event| matches!(event.what, EventKind::Server(_, Fact::Committed(commit)) if commit >= height),
+        |event| matches!(event.kind, EventKind::Server(_, Fact::Committed(commit)) if commit >= height),
     );
     // A snapshot above the block's index means that some block there is committed.
     let is_compacted = context.up().any(|server| server.base() > height);
@@ -49,7 +49,7 @@ pub(crate) fn is_surely_uncommitted(context: &ExplainContext<'_>, block: &Block)
 /// Returns the event in which a block was first applied.
 pub(crate) fn first_applied<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<&'a Event> {
     context.trace.iter().find(|event| {
-        matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
+        matches!(&event.kind, EventKind::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
     })
 }
 
@@ -106,12 +106,12 @@ fn first_commit<'a>(context: &ExplainContext<'a>, block: &Block) -> Option<Commi
         mined(context, block.hash())?;
     }
     let applied = first_applied(context, block.hash())?;
-    let leader = applied.what.server()?;
+    let leader = applied.kind.server()?;
 
     // Go back to the event in which this server's commit index first reached the block.
     let mut first = None;
-    for event in context.before(applied.id).filter(|event| event.what.server() == Some(leader)) {
-        match event.what {
+    for event in context.before(applied.id).filter(|event| event.kind.server() == Some(leader)) {
+        match event.kind {
             EventKind::Server(_, Fact::Committed(index)) if index >= block.height() => {
                 first = Some((event, index));
             }
@@ -125,7 +125,7 @@ fn first_commit<'a>(context: &ExplainContext<'a>, block: &Block) -> Option<Commi
     // server was a follower, which only learned of the commit.
     let cause = context.cause(commit_event)?;
     let past = PastState::before(context, leader, cause.id);
-    let (decider, term) = match &cause.what {
+    let (decider, term) = match &cause.kind {
         EventKind::Arrived(envelope) => match raft_message(envelope)? {
             reply @ (Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)) => {
                 let from = envelope.from;
@@ -168,7 +168,7 @@ pub(crate) fn mined<'a>(
     context: &ExplainContext<'a>,
     hash: Hash,
 ) -> Option<(&'a Event, ServerId, u64)> {
-    context.events_newest_first().find_map(|event| match &event.what {
+    context.events_newest_first().find_map(|event| match &event.kind {
         EventKind::Server(who, Fact::Mined { block, attempts }) if block.hash() == hash => {
             Some((event, *who, *attempts))
         }
@@ -201,7 +201,7 @@ fn saved_by<'a>(
     let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in context.trace.iter().take_while(|event| event.id < at) {
         // An edit or an erasure may have destroyed the copy, so it stops counting.
-        let edited = match &event.what {
+        let edited = match &event.kind {
             EventKind::Acted(action) => match **action {
                 Action::Edit { server, .. } => Some((server, false)),
                 Action::RepairStep { server, order: Some(order) } if order.step.erases() => {
@@ -225,7 +225,7 @@ fn saved_by<'a>(
 /// If an event writes or recovers the block's index on a disk, returns the server and whether its
 /// disk holds the block afterwards.
 pub(crate) fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
-    match &event.what {
+    match &event.kind {
         // `kept` lists the writes that reached the disk, of which the last one decides.
         EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
             kept.iter().rev().find_map(|kept| match *kept {

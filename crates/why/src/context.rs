@@ -71,7 +71,7 @@ impl<'a> ExplainContext<'a> {
 
     /// Returns the first crash or stop of a server after an event.
     pub(crate) fn went_down_after(&self, id: ServerId, event: &Event) -> Option<&'a Event> {
-        self.trace.after(event.id).find(|later| goes_down(&later.what, id))
+        self.trace.after(event.id).find(|later| goes_down(&later.kind, id))
     }
 
     pub(crate) fn now(&self) -> Time {
@@ -105,7 +105,7 @@ impl<'a> ExplainContext<'a> {
     /// Whether the blocks or the snapshot in an arrived message failed verification.
     pub(crate) fn was_refused(&self, arrival: &Event) -> bool {
         self.caused_by(arrival).any(|event| {
-            let EventKind::Server(_, fact) = &event.what else { return false };
+            let EventKind::Server(_, fact) = &event.kind else { return false };
             matches!(fact, Fact::BlockRefused { .. } | Fact::SnapshotRefused { .. })
         })
     }
@@ -117,7 +117,7 @@ impl<'a> ExplainContext<'a> {
 
     /// Returns the latest event that matches a predicate.
     pub(crate) fn newest(&self, is_match: impl Fn(&EventKind) -> bool) -> Option<&'a Event> {
-        self.events_newest_first().find(|event| is_match(&event.what))
+        self.events_newest_first().find(|event| is_match(&event.kind))
     }
 
     /// Returns the latest event in which a server reported a matching fact.
@@ -148,7 +148,7 @@ impl<'a> ExplainContext<'a> {
         let events = self.from(action.at).take_while(|event| event.at == action.at);
         // A user's action has no cause, unlike one that the simulation took by itself.
         events.filter(|event| Some(event.id) > after && event.cause.is_none()).find(
-            |event| matches!(&event.what, EventKind::Acted(acted) if **acted == action.action),
+            |event| matches!(&event.kind, EventKind::Acted(acted) if **acted == action.action),
         )
     }
 
@@ -224,7 +224,7 @@ impl<'a> ExplainContext<'a> {
 
 /// Returns the fact that this server reported in an event, if any.
 pub(crate) fn reported(event: &Event, server: ServerId) -> Option<&Fact> {
-    match &event.what {
+    match &event.kind {
         EventKind::Server(who, fact) if *who == server => Some(fact),
         _ => None,
     }
@@ -238,7 +238,7 @@ pub(crate) fn goes_down(kind: &EventKind, id: ServerId) -> bool {
 /// Returns the input (an arrival, a timer, a sync or an action) that an event is, or that led a
 /// server to report it.
 pub(crate) fn input_of(event: &Event) -> EventId {
-    match event.what {
+    match event.kind {
         EventKind::Server(..) => event.cause.unwrap_or(event.id),
         _ => event.id,
     }

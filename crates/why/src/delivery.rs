@@ -29,7 +29,7 @@ const FORECAST_HISTORY_EVENTS: u64 = 8_192;
 #[non_exhaustive]
 pub struct Delivery {
     /// The message as received, which differs from the one sent if it was tampered with.
-    pub passage: Envelope,
+    pub envelope: Envelope,
     /// Whether the message is still in flight, so that `outcome` predicts what happens if nothing
     /// intervenes.
     pub is_forecast: bool,
@@ -104,7 +104,7 @@ pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Deli
     let Some(flight) = world.flight(message) else {
         let mut seen = observe(world, trace, message)?;
         if is_pending(&seen)
-            && let Some(later) = forecast(world, trace, &seen.passage)
+            && let Some(later) = forecast(world, trace, &seen.envelope)
         {
             seen.outcome = later.outcome;
         }
@@ -122,7 +122,7 @@ pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Deli
     } else {
         DeliveryOutcome::InFlight
     };
-    Some(Delivery { passage: envelope, is_forecast: false, outcome })
+    Some(Delivery { envelope: envelope, is_forecast: false, outcome })
 }
 
 fn is_paused(world: &World, receiver: Endpoint) -> bool {
@@ -158,7 +158,7 @@ fn forecast(world: &World, trace: &Trace, envelope: &Envelope) -> Option<Deliver
         // when its receiver has done something since.
         let events = world.drain_events();
         let is_receiver =
-            |event: &Event| event.what.server().map(Endpoint::Server) == Some(envelope.to);
+            |event: &Event| event.kind.server().map(Endpoint::Server) == Some(envelope.to);
         let is_news = !has_arrived || events.iter().any(is_receiver);
         events.into_iter().for_each(|event| future.push(event));
         has_arrived = world.flight(envelope.message).is_none();
@@ -185,14 +185,14 @@ fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery>
     let context = ExplainContext::new(world, trace, &view);
     let event = context
         .newest(|kind| kind.envelope().is_some_and(|envelope| envelope.message == message))?;
-    let (envelope, outcome) = match &event.what {
+    let (envelope, outcome) = match &event.kind {
         EventKind::Dropped(envelope, reason) => (envelope, DeliveryOutcome::Lost(*reason)),
         EventKind::Arrived(envelope) => {
             (envelope, DeliveryOutcome::Handled(handling(&context, event, envelope)))
         }
         _ => return None,
     };
-    Some(Delivery { passage: envelope.clone(), is_forecast: false, outcome })
+    Some(Delivery { envelope: envelope.clone(), is_forecast: false, outcome })
 }
 
 /// Works out what the receiver did with the message that arrived in this event.
@@ -206,7 +206,7 @@ fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) 
 
     // Collect what the arrival caused at once: reported facts, and entries sent back.
     for event in context.caused_by(arrival) {
-        match &event.what {
+        match &event.kind {
             EventKind::Server(who, fact) if Endpoint::Server(*who) == envelope.to => {
                 handling.facts.push(fact.clone())
             }

@@ -64,7 +64,7 @@ pub(crate) fn find(
     // or if check-quorum, which includes stickiness, is switched off.
     let entered_term = context
         .caused_by(arrival)
-        .any(|event| matches!(event.what, EventKind::Server(_, Fact::EnteredTerm(_))));
+        .any(|event| matches!(event.kind, EventKind::Server(_, Fact::EnteredTerm(_))));
     if entered_term || request.transfer || !context.is_on(Rule::CheckQuorum) {
         return ordinary;
     }
@@ -118,7 +118,7 @@ fn was_answered<'a>(
         if new_members(event).is_some() {
             return None;
         }
-        if let EventKind::Arrived(envelope) = &event.what
+        if let EventKind::Arrived(envelope) = &event.kind
             && let Endpoint::Server(from) = envelope.from
             && let Some(message) = raft_message(envelope)
             && matches!(message, Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_))

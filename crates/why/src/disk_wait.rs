@@ -35,7 +35,7 @@ pub(crate) fn starting_at<'a>(
     // Output is released in order, so it waits for the newest write.
     let needed = input_of(writes.first()?);
     let until = context.trace.after(from.id).find(|event| {
-        goes_down(&event.what, server) || synced_up_to(event, server) >= Some(needed)
+        goes_down(&event.kind, server) || synced_up_to(event, server) >= Some(needed)
     });
     Some(DiskWait { server, from, until })
 }
@@ -46,7 +46,7 @@ pub(crate) fn ending_with<'a>(
     output: &Event,
 ) -> Option<DiskWait<'a>> {
     let sync = context.cause(output)?;
-    let EventKind::Persisted(server, _) = sync.what else { return None };
+    let EventKind::Persisted(server, _) = sync.kind else { return None };
     let from = context.cause(sync)?;
     (!context.has_lied(server)).then_some(DiskWait { server, from, until: Some(sync) })
 }
@@ -70,7 +70,7 @@ fn unsynced_writes<'a>(
     }
     let mut synced = None;
     for event in context.before(EventId(at.0 + 1)) {
-        if goes_down(&event.what, server) {
+        if goes_down(&event.kind, server) {
             break;
         }
         synced = synced.or_else(|| synced_up_to(event, server));
@@ -87,7 +87,7 @@ fn unsynced_writes<'a>(
 
 /// If an event is a sync of this server's disk, returns the last input whose writes it covers.
 fn synced_up_to(event: &Event, server: ServerId) -> Option<EventId> {
-    let is_sync = matches!(event.what, EventKind::Persisted(whose, _) if whose == server);
+    let is_sync = matches!(event.kind, EventKind::Persisted(whose, _) if whose == server);
     is_sync.then_some(event.cause.unwrap_or(event.id))
 }
 

@@ -38,7 +38,7 @@ pub(crate) fn stepped_down(context: &ExplainContext<'_>, leader: ServerId) -> Op
     let Fact::BecameFollower(term, None) = *reported(ended, leader)? else { return None };
 
     // A higher term comes in a message, so a timer rules it out.
-    let is_timer = matches!(context.cause(ended)?.what, EventKind::Timer(_));
+    let is_timer = matches!(context.cause(ended)?.kind, EventKind::Timer(_));
     if !is_timer || !was_leading(context, leader, term, ended) {
         return None;
     }
@@ -51,14 +51,14 @@ pub(crate) fn last_stepped_down(context: &ExplainContext<'_>) -> Option<Reason> 
     let newest = all.max_by_key(|reason| reason.moments.last().copied())?;
     let mut later = context.trace.after(*newest.moments.last()?);
     let has_successor =
-        later.any(|event| matches!(event.what, EventKind::Server(_, Fact::BecameLeader(_))));
+        later.any(|event| matches!(event.kind, EventKind::Server(_, Fact::BecameLeader(_))));
     (!has_successor).then_some(newest)
 }
 
 /// Whether a server led `term` until an event. The trace may have discarded the election of a
 /// leader that led for long, so its appends count as evidence too.
 fn was_leading(context: &ExplainContext<'_>, id: ServerId, term: Term, until: &Event) -> bool {
-    let verdict = context.before(until.id).find_map(|event| match &event.what {
+    let verdict = context.before(until.id).find_map(|event| match &event.kind {
         EventKind::Sent(envelope) if envelope.from == Endpoint::Server(id) => {
             let Message::AppendEntries(append) = raft_message(envelope)? else { return None };
             Some(append.term == term)

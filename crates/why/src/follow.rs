@@ -143,7 +143,7 @@ impl Step {
     }
 
     fn of(event: &Event, block: &Block) -> Option<Self> {
-        match &event.what {
+        match &event.kind {
             EventKind::Sent(envelope) => carries(envelope, block).map(Self::Sent),
             EventKind::Dropped(envelope, reason) => {
                 carries(envelope, block).map(|to| Self::Dropped(to, *reason))

@@ -29,13 +29,13 @@ pub(crate) fn newest<'a>(
     leader: ServerId,
     before: EventId,
 ) -> Option<Transfer<'a>> {
-    let (began, to) = context.before(before).find_map(|event| match event.what {
+    let (began, to) = context.before(before).find_map(|event| match event.kind {
         EventKind::Server(who, Fact::TransferBegan(to)) if who == leader => Some((event, to)),
         _ => None,
     })?;
     let ended = context.trace.after(began.id).find(|event| match reported(event, leader) {
         Some(Fact::TransferGivenUp(_) | Fact::BecameFollower(..)) => true,
-        _ => goes_down(&event.what, leader),
+        _ => goes_down(&event.kind, leader),
     });
     Some(Transfer { to, began, ended })
 }
@@ -93,7 +93,7 @@ pub(crate) fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
         let request = timeout_now(context, leader, began);
         match obstacle(context, (leader, to), request.as_ref(), ended) {
             Some(cause) => (HandoverOutcome::Unreachable, Some(cause)),
-            None if matches!(ended.what, EventKind::Server(_, Fact::TransferGivenUp(_))) => {
+            None if matches!(ended.kind, EventKind::Server(_, Fact::TransferGivenUp(_))) => {
                 (HandoverOutcome::TimedOut, None)
             }
             None => {
@@ -151,7 +151,7 @@ fn timeout_now<'a>(
     since: &Event,
 ) -> Option<TrackedMessage<'a>> {
     let mut events = context.events_newest_first().take_while(|event| event.id >= since.id);
-    context.track(events.find(|event| match &event.what {
+    context.track(events.find(|event| match &event.kind {
         EventKind::Sent(envelope) if envelope.from == Endpoint::Server(leader) => {
             matches!(raft_message(envelope), Some(Message::TimeoutNow(_)))
         }

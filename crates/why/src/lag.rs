@@ -103,7 +103,7 @@ pub(crate) fn keeps_refusing(
 pub(crate) fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
     // The refusal's cause is the message's arrival, and that of the arrival may be a tampering.
     let altered = context.cause(context.cause(refused)?)?;
-    let is_altered = matches!(altered.what, EventKind::Tampered(_));
+    let is_altered = matches!(altered.kind, EventKind::Tampered(_));
     is_altered.then(|| context.describe(ReplicationFact::Altered { refused, altered }))
 }
 
@@ -184,7 +184,7 @@ fn repeated(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -
 
     // A restart, a new leader, a cut link or a forced snapshot explains a new transfer by itself,
     // so only the events since the last of those count.
-    let uninterrupted = context.events_newest_first().take_while(|event| match &event.what {
+    let uninterrupted = context.events_newest_first().take_while(|event| match &event.kind {
         EventKind::Server(who, Fact::Recovered { .. } | Fact::SnapshotTaken(_)) => *who != follower,
         EventKind::Server(who, Fact::BecameLeader(_)) => *who != id,
         EventKind::Dropped(envelope, DropReason::Cut | DropReason::Partition) => {
@@ -195,7 +195,7 @@ fn repeated(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -
         }
         _ => true,
     });
-    let is_install = |event: &&Event| matches!(event.what, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
+    let is_install = |event: &&Event| matches!(event.kind, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
     let installs: Vec<&Event> = uninterrupted.filter(is_install).collect();
     // Runs that were recorded by an older engine replay without `RetainedLog`. Their leaders keep
     // no compacted block for a follower that still needs it.

@@ -349,18 +349,18 @@ pub(crate) fn last_term_led<'a>(
         return None;
     }
     let won = context.newest(|kind| matches!(kind, EventKind::Server(_, Fact::BecameLeader(_))))?;
-    let id = won.what.server()?;
+    let id = won.kind.server()?;
     Some((id, won, context.trace.after(won.id).find(|event| ends(event, id))?))
 }
 
 /// Describes the last leader and how it lost its leadership.
 fn last_leader(context: &ExplainContext<'_>) -> Option<Reason> {
     let (id, won, ended) = last_term_led(context)?;
-    let EventKind::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
+    let EventKind::Server(_, Fact::BecameLeader(term)) = won.kind else { return None };
     // A leader steps down within its term for two reasons, which the event's cause tells apart. A
     // timer means that it has not heard from a majority (CheckQuorum, dissertation §6.2). Otherwise
     // a follower's reply or its own disk write has committed a membership that removes it.
-    let how = match (&ended.what, context.cause(ended).map(|cause| &cause.what)) {
+    let how = match (&ended.kind, context.cause(ended).map(|cause| &cause.kind)) {
         (EventKind::Crashed { .. }, _) => LeaderLoss::Crashed,
         (EventKind::Stopped(_, reason), _) => LeaderLoss::Stopped(reason),
         (EventKind::Server(_, Fact::BecameFollower(later, _)), _) if *later > term => {
@@ -374,8 +374,8 @@ fn last_leader(context: &ExplainContext<'_>) -> Option<Reason> {
 
 /// Whether an event ends the leadership of a server, given that it is leader.
 pub(crate) fn ends(event: &Event, leader: ServerId) -> bool {
-    goes_down(&event.what, leader)
-        || matches!(event.what, EventKind::Server(server, Fact::BecameFollower(..)) if server == leader)
+    goes_down(&event.kind, leader)
+        || matches!(event.kind, EventKind::Server(server, Fact::BecameFollower(..)) if server == leader)
 }
 
 /// Suggests actions that would reconnect a majority. A broken link only counts if it touches one of

@@ -62,7 +62,7 @@ impl<'a> ExplainContext<'a> {
 
         // An action of chaos mode has a cause in the trace, and a user's has none.
         if actions.iter().any(|stamped| matches!(stamped.action, Action::Chaos { .. })) {
-            changes.extend(self.trace.iter().filter_map(|event| match &event.what {
+            changes.extend(self.trace.iter().filter_map(|event| match &event.kind {
                 EventKind::Acted(action) if event.cause.is_some() && changes_network(action) => {
                     Some(LinkChange {
                         at: event.at,

@@ -49,7 +49,7 @@ pub(crate) fn history<'a>(
         let on_disk =
             disk_change(event, block).filter(|(server, _)| *server == id).map(|(_, holds)| holds);
         // A restart rebuilds the log from the disk.
-        if matches!(event.what, EventKind::Server(server, Fact::Recovered { .. }) if server == id) {
+        if matches!(event.kind, EventKind::Server(server, Fact::Recovered { .. }) if server == id) {
             is_in_log = on_disk == Some(true);
             is_on_disk_only = false;
             if is_in_log {
@@ -72,7 +72,7 @@ pub(crate) fn history<'a>(
         }
 
         // A crash loses a block that is not saved yet. A running server may also remove it.
-        if goes_down(&event.what, id) {
+        if goes_down(&event.kind, id) {
             is_in_log = false;
             is_on_disk_only = copy.saved.is_some();
             if !is_on_disk_only {
@@ -122,7 +122,7 @@ fn after_edit<'a>(
     block: &Block,
     before: BlockLoss<'a>,
 ) -> BlockLoss<'a> {
-    let EventKind::Acted(action) = &event.what else { return before };
+    let EventKind::Acted(action) = &event.kind else { return before };
     let key = ServerKey::Block(block.height());
     match **action {
         Action::Edit { server, key: ref edited, ref value }
@@ -153,7 +153,7 @@ fn after_edit<'a>(
 /// Whether a server acknowledges a block in this event. Replies from earlier terms, which may have
 /// been waiting for the disk, refer to another block at that index.
 fn acknowledges(event: &Event, id: ServerId, block: &Block, term: Term) -> bool {
-    let EventKind::Sent(envelope) = &event.what else { return false };
+    let EventKind::Sent(envelope) = &event.kind else { return false };
     let Some(Message::AppendEntriesReply(reply)) = raft_message(envelope) else { return false };
     let covers = matches!(reply.outcome, AppendOutcome::Accepted { match_index } if match_index >= block.height());
     envelope.from == Endpoint::Server(id) && reply.term >= term && covers

@@ -23,7 +23,7 @@ pub(crate) fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_
 
     // The last thing that a server did with it shows where it was lost: in a relay, with its block,
     // or from a queue. If no server reported it, it was never kept.
-    let reason = match last.map(|last| (last, &last.what)) {
+    let reason = match last.map(|last| (last, &last.kind)) {
         Some((_, EventKind::Server(who, Fact::Relayed(_, to)))) => newest_relay(history, *who)
             .and_then(|relay| match relay.outcome {
                 MessageOutcome::Arrived(arrival) => not_kept(history, arrival),
@@ -52,7 +52,7 @@ pub(crate) fn balance_check(
 ) -> Location {
     let reason = read::last_arrival(history).and_then(|got| {
         let server = read::receiver(got)?;
-        match read::departure(history, server, got).map(|left| &left.what) {
+        match read::departure(history, server, got).map(|left| &left.kind) {
             Some(EventKind::Server(_, Fact::Relayed(_, to))) => {
                 let relay = newest_relay(history, server)?;
                 context.not_arrived(&relay, &format!("{server}'s relay to {to}"))
@@ -96,7 +96,7 @@ fn left_queue<'a>(context: &ExplainContext<'a>, server: ServerId, queued: &Event
     // Mining any block also clears the queue of requests that are already in the log.
     let mut meanwhile = context.trace.after(queued.id).take_while(|event| event.id < ended.id);
     let has_mined = meanwhile.any(
-        |event| matches!(event.what, EventKind::Server(who, Fact::Mined { .. }) if who == server),
+        |event| matches!(event.kind, EventKind::Server(who, Fact::Mined { .. }) if who == server),
     );
     if has_mined { Holding::Unknown } else { Holding::UntilDown(ended) }
 }
@@ -104,7 +104,7 @@ fn left_queue<'a>(context: &ExplainContext<'a>, server: ServerId, queued: &Event
 /// Explains why a server did not keep a transfer that arrived.
 fn not_kept(history: &RequestHistory<'_>, got: &Event) -> Option<Reason> {
     let context = &history.context;
-    let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
+    let Endpoint::Server(server) = got.kind.envelope()?.to else { return None };
     let past = PastState::before(context, server, got.id);
     // A server that knows no leader and has a full queue drops a request without any event. It also
     // emits none if the request is already in its queue, so the request must be new to it.

@@ -25,7 +25,7 @@ pub(crate) fn absent(context: &ExplainContext<'_>, server: &Server, height: Inde
 
     // A refusal explains the absence unless the server has held a block there since.
     if let Some(event) = refusal.filter(|refusal| held.is_none_or(|(held, _)| held.id < refusal.id))
-        && let EventKind::Server(_, Fact::BlockRefused { from, why, .. }) = &event.what
+        && let EventKind::Server(_, Fact::BlockRefused { from, why, .. }) = &event.kind
     {
         return refused(context, id, height, event, *from, why);
     }
@@ -152,8 +152,8 @@ pub(crate) fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block
 
 /// Describes the append that made a server truncate its log.
 fn overwritten(context: &ExplainContext<'_>, truncated: &Event) -> Option<Reason> {
-    let EventKind::Server(_, Fact::Truncated(from)) = truncated.what else { return None };
-    let envelope = context.cause(truncated)?.what.envelope()?;
+    let EventKind::Server(_, Fact::Truncated(from)) = truncated.kind else { return None };
+    let envelope = context.cause(truncated)?.kind.envelope()?;
     let (Endpoint::Server(leader), Message::AppendEntries(append)) =
         (envelope.from, raft_message(envelope)?)
     else {

@@ -100,7 +100,7 @@ pub fn progress(world: &World, trace: &Trace, id: RequestId) -> Option<RequestPr
     let mut milestones: Vec<(EventId, Milestone)> = Vec::new();
     let mut committed: Vec<&Block> = Vec::new();
     for event in history.events.iter().copied() {
-        let milestone = match &event.what {
+        let milestone = match &event.kind {
             EventKind::Client(_, report) => of_client(report),
             EventKind::Server(_, Fact::Relayed(_, leader)) => Some(Milestone::Forwarded(*leader)),
             EventKind::Server(miner, Fact::Mined { block, attempts }) => {
@@ -150,7 +150,7 @@ impl<'a> RequestHistory<'a> {
     /// Returns the first application of a block.
     fn application(&self, block: &Block) -> Option<&'a Event> {
         self.events.iter().copied().find(|event| {
-            matches!(&event.what, EventKind::Server(_, Fact::Applied { block: applied, .. }) if applied == block)
+            matches!(&event.kind, EventKind::Server(_, Fact::Applied { block: applied, .. }) if applied == block)
         })
     }
 
@@ -160,7 +160,7 @@ impl<'a> RequestHistory<'a> {
         let is_block = |record: &DiskRecord| matches!(record, DiskRecord::Block { hash, .. } if *hash == block.hash());
         let mut writers = Set::new();
         let later = self.context.trace.after(mined.id).take_while(|event| event.id < until);
-        let writes = later.filter_map(|event| match &event.what {
+        let writes = later.filter_map(|event| match &event.kind {
             EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
                 (kept.iter().any(is_block) && writers.insert(*server)).then_some((event, *server))
             }
@@ -185,7 +185,7 @@ impl<'a> RequestHistory<'a> {
     fn commit(&self, applied: &Event, server: ServerId, block: &Block) -> Option<Milestone> {
         let outcome = outcome_in(block, self.id)?;
         let mined = self.events.iter().find(|event| {
-            matches!(&event.what, EventKind::Server(_, Fact::Mined { block: mined, .. }) if mined == block)
+            matches!(&event.kind, EventKind::Server(_, Fact::Mined { block: mined, .. }) if mined == block)
         });
         let copies = mined.zip(self.members_at(server, applied)).map(|(mined, members)| {
             let writes = self.writes(mined, block);
@@ -199,7 +199,7 @@ impl<'a> RequestHistory<'a> {
         let context = &self.context;
         let trace = self.context.trace;
         let is_change =
-            |other: &Event| matches!(other.what, EventKind::Server(_, Fact::MembershipChanged(_)));
+            |other: &Event| matches!(other.kind, EventKind::Server(_, Fact::MembershipChanged(_)));
         // Usually nothing has changed since, and the server still knows.
         if !trace.after(event.id).any(is_change) {
             let own = context.server(server).map(|server| server.raft().membership().clone());
@@ -245,15 +245,15 @@ impl<'a> RequestHistory<'a> {
         }
 
         // Nobody has it. It was overwritten if a server that held it has replaced part of its log.
-        let is_replacement = |event: &Event| match &event.what {
+        let is_replacement = |event: &Event| match &event.kind {
             EventKind::Server(_, Fact::Truncated(from)) => *from <= index,
             EventKind::Server(_, Fact::SnapshotInstalled { .. }) => true,
             _ => false,
         };
         let writers = self.writes(mined, block);
         let is_by_holder = |event: &&Event| {
-            let server = event.what.server();
-            server == mined.what.server() || writers.iter().any(|(_, id)| server == Some(*id))
+            let server = event.kind.server();
+            server == mined.kind.server() || writers.iter().any(|(_, id)| server == Some(*id))
         };
         if context.trace.after(mined.id).filter(is_by_holder).any(is_replacement) {
             BlockFate::Overwritten

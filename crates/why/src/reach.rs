@@ -87,7 +87,7 @@ impl<'a> ExplainContext<'a> {
             DropReason::Loss => self.lossy(dropped, link),
             DropReason::TargetDown => {
                 let since = self.before(dropped.id).find(|earlier| {
-                    matches!(link.1, Endpoint::Server(to) if goes_down(&earlier.what, to))
+                    matches!(link.1, Endpoint::Server(to) if goes_down(&earlier.kind, to))
                 });
                 DropCause::ReceiverDown { since }
             }

@@ -37,7 +37,7 @@ fn committed_block<'a>(
 ) -> Option<&'a Block> {
     let mut logged = context.up().filter_map(|server| server.block_at(height));
     logged.find(|block| block.hash() == hash).or_else(|| {
-        match &committed::first_applied(context, hash)?.what {
+        match &committed::first_applied(context, hash)?.kind {
             EventKind::Server(_, Fact::Applied { block, .. }) => Some(block),
             _ => None,
         }

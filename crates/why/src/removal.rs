@@ -61,7 +61,7 @@ fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a 
     // the last one that lists it, is the removal.
     let mut removing = None;
     for event in context.events_newest_first() {
-        let EventKind::Server(_, Fact::Mined { block, .. }) = &event.what else { continue };
+        let EventKind::Server(_, Fact::Mined { block, .. }) = &event.kind else { continue };
         match &block.body().membership {
             Some(_) if first_applied(context, block.hash()).is_none() => {}
             Some(members) if members.contains(id) => return removing,
@@ -71,7 +71,7 @@ fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a 
     }
     // No earlier block lists the server, so check that it was a member before this one.
     let mined = removing?;
-    let before = super::past::members(context, mined.what.server()?, mined.id)?;
+    let before = super::past::members(context, mined.kind.server()?, mined.id)?;
     before.contains(id).then_some(mined)
 }
 

@@ -123,7 +123,7 @@ pub(crate) fn missing(
 /// True if the sender of an append has sent its receiver other blocks or a snapshot since.
 fn has_sent_blocks_since(context: &ExplainContext<'_>, append: &TrackedMessage<'_>) -> bool {
     let link = (append.envelope.from, append.envelope.to);
-    let later = context.trace.after(append.sent.id).filter_map(|event| match &event.what {
+    let later = context.trace.after(append.sent.id).filter_map(|event| match &event.kind {
         EventKind::Sent(envelope) if (envelope.from, envelope.to) == link => Some(envelope),
         _ => None,
     });
@@ -225,7 +225,7 @@ fn received(
 
     // Or the block failed the voter's verification.
     for refused in context.caused_by(arrival) {
-        if let EventKind::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
+        if let EventKind::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.kind {
             return context.describe(ReplicationFact::Refused {
                 server: voter,
                 refused,
@@ -255,7 +255,7 @@ fn rejection(
     voter: ServerId,
     arrival: &Event,
 ) -> Option<Rejection> {
-    let Response::Sent(sent) = reply::find(context, voter, arrival, arrival.what.envelope()?)
+    let Response::Sent(sent) = reply::find(context, voter, arrival, arrival.kind.envelope()?)
     else {
         return None;
     };

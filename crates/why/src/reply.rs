@@ -64,7 +64,7 @@ pub(crate) fn find(
     };
 
     // A reply that waited for no sync, and behind no earlier output, has the arrival as its cause.
-    let at_once = context.caused_by(arrival).find_map(|event| match &event.what {
+    let at_once = context.caused_by(arrival).find_map(|event| match &event.kind {
         EventKind::Sent(sent) if is_reply(sent) => Some(sent),
         _ => None,
     });
@@ -85,7 +85,7 @@ pub(crate) fn find(
     };
     let mut queue: VecDeque<(EventId, &Message<Block>)> = VecDeque::new();
     for event in context.trace.after(start.id) {
-        match &event.what {
+        match &event.kind {
             EventKind::Arrived(envelope)
                 if (envelope.from, envelope.to) == (request.from, request.to) =>
             {
@@ -123,10 +123,10 @@ pub(crate) fn shows_empty_queue(
     server: ServerId,
     event: &Event,
 ) -> bool {
-    match &event.what {
+    match &event.kind {
         EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
         EventKind::Sent(sent) if sent.from == Endpoint::Server(server) => {
-            let is_sync = |cause: &Event| matches!(cause.what, EventKind::Persisted(..));
+            let is_sync = |cause: &Event| matches!(cause.kind, EventKind::Persisted(..));
             raft_message(sent).is_some()
                 && context.cause(event).is_some_and(|cause| !is_sync(cause))
         }

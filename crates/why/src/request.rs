@@ -111,7 +111,7 @@ fn waits(history: &RequestHistory<'_>, state: &RequestState, location: Location)
     });
     let busy = history
         .newest(None, |kind| matches!(kind, EventKind::Client(_, client::Event::Busy { .. })));
-    let busy = busy.and_then(|heard| match heard.what {
+    let busy = busy.and_then(|heard| match heard.kind {
         EventKind::Client(_, client::Event::Busy { from: server, .. }) => {
             Some(context.describe(RequestFact::Busy { id, server, heard }))
         }
@@ -184,7 +184,7 @@ fn answered(
 
     // Then who sent the reply, and what delayed it: a relay, a slow disk or failed attempts.
     let by = history.accepted_reply().and_then(|sent| {
-        let server = sent.what.envelope()?.from;
+        let server = sent.kind.envelope()?.from;
         Some(context.describe(RequestFact::Answered { id, server, sent }))
     });
     let mut answer = answer.because(reason);

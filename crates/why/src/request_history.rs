@@ -45,7 +45,7 @@ impl<'a> RequestHistory<'a> {
 
     /// Like [`Self::of`], but skips the events before a time.
     pub(crate) fn since(context: &ExplainContext<'a>, id: RequestId, time: Time) -> Self {
-        let is_own = |event: &&Event| match &event.what {
+        let is_own = |event: &&Event| match &event.kind {
             EventKind::Server(_, Fact::Mined { block, .. } | Fact::Applied { block, .. }) => {
                 holds_request(context.world, block, id)
             }
@@ -62,13 +62,13 @@ impl<'a> RequestHistory<'a> {
         is_match: impl Fn(&EventKind) -> bool,
     ) -> Option<&'a Event> {
         let limit = before.unwrap_or(EventId(u64::MAX));
-        self.events.iter().rev().copied().find(|event| event.id < limit && is_match(&event.what))
+        self.events.iter().rev().copied().find(|event| event.id < limit && is_match(&event.kind))
     }
 
     /// Iterates over the client's attempts to send the request, newest first.
     pub(crate) fn attempts(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let from_client = |event: &&&Event| {
-            matches!(&event.what, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
+            matches!(&event.kind, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
         };
         let context = self.context;
         self.events.iter().rev().filter(from_client).filter_map(move |event| context.track(event))
@@ -76,7 +76,7 @@ impl<'a> RequestHistory<'a> {
 
     /// Iterates over the replies to the request, newest first.
     pub(crate) fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
-        let is_reply = |event: &&&Event| match &event.what {
+        let is_reply = |event: &&&Event| match &event.kind {
             EventKind::Sent(envelope) => matches!(&*envelope.packet, Packet::Reply(..)),
             _ => false,
         };
@@ -86,7 +86,7 @@ impl<'a> RequestHistory<'a> {
 
     pub(crate) fn submitted(&self) -> Option<&'a Event> {
         self.events.iter().copied().find(|event| {
-            matches!(&event.what, EventKind::Client(_, client::Event::Submitted { .. }))
+            matches!(&event.kind, EventKind::Client(_, client::Event::Submitted { .. }))
         })
     }
 
@@ -111,7 +111,7 @@ impl<'a> RequestHistory<'a> {
 
     /// Returns the first application of a block that contains the request.
     pub(crate) fn applied(&self) -> Option<(&'a Event, &'a Block)> {
-        self.events.iter().find_map(|event| match &event.what {
+        self.events.iter().find_map(|event| match &event.kind {
             EventKind::Server(_, Fact::Applied { block, .. }) => Some((*event, block)),
             _ => None,
         })
@@ -120,7 +120,7 @@ impl<'a> RequestHistory<'a> {
     /// Returns the mining of the request's block: the block that was applied, or else the latest.
     pub(crate) fn mined(&self) -> Option<(&'a Event, ServerId, &'a Block)> {
         let applied = self.applied().map(|(_, block)| block.hash());
-        self.events.iter().rev().find_map(|event| match &event.what {
+        self.events.iter().rev().find_map(|event| match &event.kind {
             EventKind::Server(who, Fact::Mined { block, .. })
                 if applied.is_none_or(|hash| hash == block.hash()) =>
             {
@@ -145,7 +145,7 @@ impl<'a> RequestHistory<'a> {
         let context = &self.context;
         let id = self.id;
         let began = leg.moments.first().and_then(|began| context.event(*began));
-        let server = began.and_then(|event| context.server(event.what.server()?));
+        let server = began.and_then(|event| context.server(event.kind.server()?));
         let queues = |server: &Server| server.mempool().iter().any(|request| request.id == id);
         match leg.kind {
             LegKind::Mempool => server.is_some_and(queues),
@@ -178,7 +178,7 @@ impl<'a> RequestHistory<'a> {
         // Each leg starts where the previous one ended. One without an end is the last.
         self.add_inbound_legs(taken, &mut legs);
         let Some(taken) = taken else { return legs };
-        let Some(who) = taken.what.server() else { return legs };
+        let Some(who) = taken.kind.server() else { return legs };
         let until = mined.map(|(event, ..)| event);
         let height = mined.map(|(_, _, block)| block.height());
         let began = self.mining_began(who, taken, height, until);
@@ -285,13 +285,13 @@ impl<'a> RequestHistory<'a> {
             held_back: String::new(),
         };
         for _ in 0..MAX_HOPS {
-            if !matches!(arrival.what, EventKind::Arrived(_)) || !is_about(arrival, self.id) {
+            if !matches!(arrival.kind, EventKind::Arrived(_)) || !is_about(arrival, self.id) {
                 return None;
             }
             // Go back one hop. A sender that is not a server is the client, where the route begins.
             origin.sent = self.context.send_event(arrival)?;
             origin.held_back += &self.held_back(Some(arrival));
-            let Endpoint::Server(relay) = origin.sent.what.envelope()?.from else {
+            let Endpoint::Server(relay) = origin.sent.kind.envelope()?.from else {
                 origin.through.reverse();
                 return Some(origin);
             };
@@ -315,7 +315,7 @@ impl<'a> RequestHistory<'a> {
 
     /// Returns a sentence suffix that names the user's `delay` actions on a message, if any.
     fn held_back(&self, arrival: Option<&Event>) -> String {
-        let envelope = arrival.and_then(|event| event.what.envelope());
+        let envelope = arrival.and_then(|event| event.kind.envelope());
         let delays =
             envelope.map(|envelope| self.context.delays(envelope.message)).unwrap_or_default();
         delays.iter().map(|delay| format!(", delayed by `{}`", delay.action)).collect()
@@ -343,7 +343,7 @@ pub(crate) fn takes(kind: &EventKind, who: Option<ServerId>) -> bool {
 
 /// Whether an event is about a request, or about mining or applying a block that contains it.
 pub fn is_about(event: &Event, id: RequestId) -> bool {
-    match &event.what {
+    match &event.kind {
         EventKind::Client(_, report) => match report {
             client::Event::Submitted { request, .. } => request.id == id,
             client::Event::Resent { id: subject, .. }

@@ -211,7 +211,7 @@ fn sending<'a>(context: &ExplainContext<'a>, message: MessageId) -> Option<Track
         EventKind::Sent(envelope) | EventKind::Duplicated(envelope) => envelope.message == message,
         _ => false,
     })?;
-    match &event.what {
+    match &event.kind {
         EventKind::Sent(_) => context.track(event),
         _ => context.track(context.send_event(event)?),
     }

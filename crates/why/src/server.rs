@@ -106,7 +106,7 @@ fn down(context: &ExplainContext<'_>, id: ServerId, headline: String) -> Answer 
 
 /// Finds who caused a crash or a stop.
 fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
-    let Some(event @ Event { what: EventKind::Acted(action), .. }) = context.cause(ended) else {
+    let Some(event @ Event { kind: EventKind::Acted(action), .. }) = context.cause(ended) else {
         return CrashCause::Unknown;
     };
     if !matches!(**action, Action::Crash { .. }) {
@@ -114,7 +114,7 @@ fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
     }
     // A user's crash has no cause. Any other is caused by the action that started a repair or chaos
     // mode (random faults).
-    match context.cause(event).map(|origin| &origin.what) {
+    match context.cause(event).map(|origin| &origin.kind) {
         None if event.cause.is_none() => CrashCause::User(event),
         Some(EventKind::Acted(origin)) if matches!(**origin, Action::Repair { .. }) => {
             CrashCause::Repair(event)
@@ -190,7 +190,7 @@ fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: St
     let (candidacy, votes) = match server.raft().role() {
         Role::Candidate => {
             let origin = election::origin(context, id);
-            let timeout = origin.filter(|event| matches!(event.what, EventKind::Timer(_)));
+            let timeout = origin.filter(|event| matches!(event.kind, EventKind::Timer(_)));
             let fact = ElectionFact::Candidate { server: id, term, timeout };
             let candidacy = context.describe(fact);
             (Some(candidacy), election_state(context, server, vote::ballots(context, server)))
@@ -213,7 +213,7 @@ fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: St
 /// Explains why a server had stopped hearing from its leader when it began to campaign.
 fn lost_leader(context: &ExplainContext<'_>, id: ServerId, campaigned: &Event) -> Option<Reason> {
     let began = context.newest_fact(id, |fact| matches!(fact, Fact::BecameFollower(_, Some(_))))?;
-    let EventKind::Server(_, Fact::BecameFollower(term, Some(leader))) = began.what else {
+    let EventKind::Server(_, Fact::BecameFollower(term, Some(leader))) = began.kind else {
         return None;
     };
     let heard = context.events_newest_first().find(|event| hears_leader(event, id, leader, term));

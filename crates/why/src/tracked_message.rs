@@ -57,7 +57,7 @@ impl<'a> ExplainContext<'a> {
 
     /// Tracks the message that was sent in this event.
     pub(crate) fn track(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
-        let EventKind::Sent(envelope) = &sent.what else { return None };
+        let EventKind::Sent(envelope) = &sent.kind else { return None };
         Some(TrackedMessage { envelope, sent, outcome: self.outcome(sent, envelope) })
     }
 
@@ -69,7 +69,7 @@ impl<'a> ExplainContext<'a> {
         let mut sources: Vec<EventId> = vec![sent.id];
         let mut fate = MessageOutcome::Unknown;
         for event in self.trace.after(sent.id) {
-            match &event.what {
+            match &event.kind {
                 EventKind::Duplicated(copy)
                     if event.cause.is_some_and(|cause| sources.contains(&cause)) =>
                 {
@@ -107,8 +107,8 @@ impl<'a> ExplainContext<'a> {
     /// Returns the event in which a message was sent, given the event of its arrival or loss.
     pub(crate) fn send_event(&self, event: &Event) -> Option<&'a Event> {
         let mut at = self.cause(event)?;
-        while !matches!(at.what, EventKind::Sent(_)) {
-            if !matches!(at.what, EventKind::Duplicated(_) | EventKind::Tampered(_)) {
+        while !matches!(at.kind, EventKind::Sent(_)) {
+            if !matches!(at.kind, EventKind::Duplicated(_) | EventKind::Tampered(_)) {
                 return None;
             }
             at = self.cause(at)?;
@@ -176,7 +176,7 @@ pub(crate) fn hears_leader(
     leader: ServerId,
     term: Term,
 ) -> bool {
-    let EventKind::Arrived(envelope) = &event.what else { return false };
+    let EventKind::Arrived(envelope) = &event.kind else { return false };
     let Some(message) = raft_message(envelope) else { return false };
     between(envelope, leader, follower) && is_replication(message) && message.term() == term
 }

@@ -164,7 +164,7 @@ fn after_request<'a>(
         };
     }
     // A duplicated request gets two replies, and the first to arrive counts.
-    let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(arrived) if Arc::ptr_eq(&arrived.packet, &tracked.envelope.packet));
+    let is_copy = |event: &&Event| matches!(&event.kind, EventKind::Arrived(arrived) if Arc::ptr_eq(&arrived.packet, &tracked.envelope.packet));
     let arrivals = context.trace.after(tracked.sent.id).filter(is_copy);
     let replies =
         arrivals.map(|arrival| (arrival, reply_to(context, voter, arrival, tracked.envelope)));
@@ -254,7 +254,7 @@ fn reply_to<'a>(
         }
         Response::Due(_) | Response::Nothing | Response::Unknown => return Err(NoReply::Unknown),
     };
-    let is_match = |event: &&Event| matches!(&event.what, EventKind::Sent(sent) if sent.message == found.message);
+    let is_match = |event: &&Event| matches!(&event.kind, EventKind::Sent(sent) if sent.message == found.message);
     let tracked =
         context.trace.after(arrival.id).find(is_match).and_then(|sent| context.track(sent));
     let (message, reply) = tracked.zip(reply(&found)).ok_or(NoReply::Unknown)?;
@@ -349,7 +349,7 @@ pub(crate) fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) ->
         // The oldest vote is the leader's own, which began the campaign.
         let candidacy = counted.iter().map(|(_, event)| event.id).min();
         let campaign = context.before(won.id).take_while(|event| Some(event.id) > candidacy);
-        let cast = campaign.filter_map(|event| match &event.what {
+        let cast = campaign.filter_map(|event| match &event.kind {
             EventKind::Server(voter, fact) if is_vote(fact, term, leader) => Some((*voter, event)),
             _ => None,
         });
@@ -375,11 +375,11 @@ pub(super) fn received_votes<'a>(
     won: &Event,
 ) -> Option<Vec<(ServerId, &'a Event)>> {
     let candidacy = trace.iter().rev().skip_while(|event| event.id >= won.id).find(|event| {
-        matches!(event.what, EventKind::Server(who, Fact::BecameCandidate(in_term)) if (who, in_term) == (candidate, term))
+        matches!(event.kind, EventKind::Server(who, Fact::BecameCandidate(in_term)) if (who, in_term) == (candidate, term))
     })?;
     let mut answers = Map::from([(candidate, (true, candidacy))]);
     for event in trace.after(candidacy.id).take_while(|event| event.id < won.id) {
-        if let EventKind::Arrived(envelope) = &event.what
+        if let EventKind::Arrived(envelope) = &event.kind
             && let Endpoint::Server(voter) = envelope.from
             && between(envelope, voter, candidate)
             && let Some(reply) =

@@ -44,7 +44,7 @@ fn with_other_bodies(recorded: &Recorded, alter: impl Fn(&Block) -> Body) -> Vec
     };
     let mut events: Vec<_> = recorded.events().cloned().collect();
     for event in &mut events {
-        match &mut event.what {
+        match &mut event.kind {
             EventKind::Server(_, Fact::Appended(block) | Fact::Applied { block, .. }) => {
                 *block = make(block);
             }
@@ -57,7 +57,7 @@ fn with_other_bodies(recorded: &Recorded, alter: impl Fn(&Block) -> Body) -> Vec
 
     // The records on the disks name blocks by hash, so they must follow.
     for event in &mut events {
-        let (EventKind::Persisted(_, kept) | EventKind::Crashed { kept, .. }) = &mut event.what
+        let (EventKind::Persisted(_, kept) | EventKind::Crashed { kept, .. }) = &mut event.kind
         else {
             continue;
         };
@@ -111,7 +111,7 @@ fn a_changed_outcome_is_noticed() {
             }
             body
         });
-        let expected = [NoOverdraft, AcknowledgedStays, NoPhantoms];
+        let expected = [NoOverdraft, DurableReplies, NoPhantoms];
         assert_eq!(violated(&recorded, &events), expected, "{block}");
     }
 }
@@ -147,7 +147,7 @@ fn a_lost_transaction_is_noticed() {
         }
         body
     });
-    let expected = [ValidChain, AcknowledgedStays, NoPhantoms];
+    let expected = [ValidChain, DurableReplies, NoPhantoms];
     assert_eq!(violated(&recorded, &events), expected);
 }
 
@@ -158,7 +158,7 @@ fn a_body_changed_behind_its_header_is_noticed() {
     let mut body = target.body().clone();
     body.state_root = Hash::ZERO;
     let mut events: Vec<_> = recorded.events().cloned().collect();
-    let appended = events.iter_mut().find_map(|event| match &mut event.what {
+    let appended = events.iter_mut().find_map(|event| match &mut event.kind {
         EventKind::Server(_, Fact::Appended(block)) if *block == target => Some(block),
         _ => None,
     });
@@ -173,22 +173,22 @@ fn swapped_blocks_and_made_up_money_are_noticed() {
     let (recorded, _) = honest();
     let events: Vec<_> = recorded.events().cloned().collect();
     let is_applied =
-        |event: &&Event| matches!(event.what, EventKind::Server(_, Fact::Applied { .. }));
+        |event: &&Event| matches!(event.kind, EventKind::Server(_, Fact::Applied { .. }));
 
     // Find the positions of the first two blocks that one server applies.
     let first = events.iter().find(is_applied).expect("something is applied");
-    let server = first.what.server();
-    let own = |event: &&Event| is_applied(event) && event.what.server() == server;
+    let server = first.kind.server();
+    let own = |event: &&Event| is_applied(event) && event.kind.server() == server;
     let applied: Vec<usize> =
         events.iter().filter(own).take(2).map(|event| event.id.0 as usize - 1).collect();
 
     let mut swapped = events.clone();
-    swapped[applied[0]].what = events[applied[1]].what.clone();
-    swapped[applied[1]].what = events[applied[0]].what.clone();
+    swapped[applied[0]].kind = events[applied[1]].kind.clone();
+    swapped[applied[1]].kind = events[applied[0]].kind.clone();
     assert!(violated(&recorded, &swapped).contains(&StateMachineSafety));
 
     let mut richer = events;
-    let EventKind::Server(_, Fact::Applied { balances, .. }) = &mut richer[applied[1]].what else {
+    let EventKind::Server(_, Fact::Applied { balances, .. }) = &mut richer[applied[1]].kind else {
         unreachable!("the event was chosen for this fact");
     };
     *balances = balances.iter().map(|(account, balance)| (*account, balance + 1)).collect();

@@ -130,8 +130,8 @@ fn observe(history: &History) -> Checkers {
     }
     events.sort_by_key(|(id, ..)| *id);
     for (id, client, event) in events {
-        let what = EventKind::Client(client, event);
-        checkers.observe(&Event { id, at: Time::ZERO, cause: None, what });
+        let kind = EventKind::Client(client, event);
+        checkers.observe(&Event { id, at: Time::ZERO, cause: None, kind });
     }
     checkers
 }
@@ -159,7 +159,7 @@ fn history_until_violation(run: &Run) -> Option<(History, RequestId)> {
 }
 
 fn record(history: &mut History, opening: &Ledger, event: &Event) {
-    match &event.what {
+    match &event.kind {
         EventKind::Client(_, client::Event::Submitted { request, .. })
             if opening.vet(request).is_ok() =>
         {

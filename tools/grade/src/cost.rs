@@ -86,7 +86,7 @@ impl Meter {
 
         let mut has_sent = false;
         for event in trace.after(self.last_event) {
-            cost += match &event.what {
+            cost += match &event.kind {
                 EventKind::Sent(_) => {
                     has_sent = true;
                     signature

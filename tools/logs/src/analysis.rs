@@ -115,7 +115,7 @@ impl Analysis {
         let (diagnoses, unexplained_errors) = diagnosis::of_runs(&report);
         let is_checked = report.verdicts.iter().any(is_fully_checked);
         // In a cluster that never elects a leader, rising terms are almost all there is to check.
-        let terms_rise = report.verdicts[Property::NothingGoesBack as usize].checks > 1;
+        let terms_rise = report.verdicts[Property::MonotonicTermsAndIndexes as usize].checks > 1;
         let is_failing = report.log.run_details().iter().zip(&diagnoses).any(ends_in_failure);
         let outcome = if is_unsafe || !report.findings.is_empty() {
             Outcome::Broken

@@ -35,7 +35,7 @@ impl Context {
             Some(Detail::Members(members)) => members,
             detail => detail.and_then(Detail::peer).into_iter().collect(),
         };
-        servers.extend(event.what.peer());
+        servers.extend(event.kind.peer());
         servers.insert(event.server);
         servers
     }
@@ -43,10 +43,10 @@ impl Context {
     /// Returns a term that the event's speaker has reached, or 0 if the event shows none.
     pub fn own_term(&self, event: &Event) -> u32 {
         let stated = self.detail.map_or(0, Detail::own_term);
-        if matches!(event.what, EventKind::Received(_)) {
+        if matches!(event.kind, EventKind::Received(_)) {
             stated
         } else {
-            event.what.term().max(stated)
+            event.kind.term().max(stated)
         }
     }
 }

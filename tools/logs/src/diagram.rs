@@ -110,7 +110,7 @@ impl DiagramBuilder {
             let lanes = self.diagram.lanes.iter_mut().filter(|lane| !lane.is_empty());
             lanes.for_each(|lane| lane.push(unknown));
         }
-        match event.what {
+        match event.kind {
             EventKind::Sent(message) => {
                 self.infer_role(event, message.content);
                 self.answer(event, message);
@@ -140,7 +140,7 @@ impl DiagramBuilder {
 
         // A server's lane begins at its first line, even if that shows no role.
         if self.diagram.lanes[event.server.index()].is_empty() {
-            self.set_role(event, Role::Unknown, event.what.term());
+            self.set_role(event, Role::Unknown, event.kind.term());
         }
     }
 

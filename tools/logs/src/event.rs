@@ -51,7 +51,7 @@ pub struct Event {
     pub line: u32,
     /// The acting server. For a received message, this is the receiver.
     pub server: Server,
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kind of an event. Where a line may omit its term, 0 means unknown.

@@ -12,7 +12,7 @@ pub enum Property {
     CommittedAgree,
     LeaderHasCommitted,
     OneVote,
-    NothingGoesBack,
+    MonotonicTermsAndIndexes,
     CompleteLogWins,
 }
 
@@ -25,7 +25,7 @@ impl Property {
         Self::CommittedAgree,
         Self::LeaderHasCommitted,
         Self::OneVote,
-        Self::NothingGoesBack,
+        Self::MonotonicTermsAndIndexes,
         Self::CompleteLogWins,
     ];
 
@@ -53,7 +53,7 @@ impl Property {
             Self::CommittedAgree => &[Need::Committed],
             Self::LeaderHasCommitted => &[Need::Lead, Need::Store, Need::Committed],
             Self::OneVote => &[Need::Grant],
-            Self::NothingGoesBack => &[Need::Term, Need::Commit, Need::Start],
+            Self::MonotonicTermsAndIndexes => &[Need::Term, Need::Commit, Need::Start],
             Self::CompleteLogWins => &[Need::Store, Need::Grant, Need::LastOfCandidate],
         }
     }
@@ -87,7 +87,7 @@ impl Property {
             Self::OneVote => {
                 ["one-vote", "A server votes at most once per term.", "a server voted twice"]
             }
-            Self::NothingGoesBack => [
+            Self::MonotonicTermsAndIndexes => [
                 "nothing-goes-back",
                 "Terms and commit indexes never go back while a server runs.",
                 "a term or index went back",

@@ -10,7 +10,7 @@ impl Log {
         let (event, context) = (&self.events[position], &self.contexts[position]);
         let run = self.run_of(position);
         let name = |server: Server| self.name_in(run, server);
-        let action = match (event.what, context.detail) {
+        let action = match (event.kind, context.detail) {
             (_, Some(Detail::LostLeader { leader })) if leader == Some(event.server) => {
                 "no longer leads".to_owned()
             }
@@ -32,7 +32,7 @@ impl Log {
         // it.
         let weight = |position: &usize| {
             let detail = self.contexts[*position].detail;
-            match self.events[*position].what {
+            match self.events[*position].kind {
                 // The conflict says more than the crash that the same line reports.
                 _ if matches!(detail, Some(Detail::CommittedConflict { .. })) => 3,
                 EventKind::Note => 0,

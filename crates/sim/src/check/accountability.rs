@@ -100,14 +100,14 @@ impl Accountability {
     /// Checks the next event.
     pub fn observe(&mut self, event: &Event) {
         self.event = event.id;
-        if let EventKind::Server(_, fact) = &event.what {
+        if let EventKind::Server(_, fact) = &event.kind {
             self.learn_blocks(fact);
         }
 
         // Actions and disk edits tell who may lie. Every signed message is evidence, and what an
         // honest server applies or installs is held to the guarantees.
-        self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.what)));
-        let violation = match &event.what {
+        self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.kind)));
+        let violation = match &event.kind {
             EventKind::Acted(action) => {
                 self.liars.extend(match **action {
                     Action::Lie { server, .. } => Some(server),

@@ -12,7 +12,7 @@
 //! request. `committed.replay()`, the checkers' own execution of the chain, knows how far it has
 //! done so, and where each request took effect.
 
-use super::Property::{AcknowledgedStays, ExactlyOnce, NoPhantoms};
+use super::Property::{DurableReplies, ExactlyOnce, NoPhantoms};
 use super::committed::Committed;
 use super::replica::{Log, Replica};
 use super::violations::Violations;
@@ -75,7 +75,7 @@ impl Answers {
         for Replica { id: server, log, applied, .. } in intact {
             let mut entries = (log.base().0..=applied.0).filter_map(|height| log.at(Index(height)));
             let is_known = entries.any(|entry| entry.block.body().transactions.contains(&asked));
-            violations.check_request(AcknowledgedStays, id, !is_known, || {
+            violations.check_request(DurableReplies, id, !is_known, || {
                 format!(
                     "the outcome of {id} was called unknown, but {server} has its committed block"
                 )
@@ -96,7 +96,7 @@ impl Answers {
         let recorded = self.recorded.remove(&id).map(|recorded| recorded.request.operation);
         if let Some(asked) = recorded.or(asked) {
             let mismatch = mismatch(committed, id, asked, is_reused, verdict);
-            violations.check_request(AcknowledgedStays, id, mismatch.is_none(), || {
+            violations.check_request(DurableReplies, id, mismatch.is_none(), || {
                 format!("{id} asked {}, but {}", describe(asked), mismatch.unwrap_or_default())
             });
         }
@@ -116,7 +116,7 @@ impl Answers {
                 // A client with only its record may be unable to tell whose outcome its number has.
                 // `called_unknown` has checked that.
                 let asked = asked.filter(|_| recorded.is_none());
-                violations.check(AcknowledgedStays, is_used(committed, id, asked), || {
+                violations.check(DurableReplies, is_used(committed, id, asked), || {
                     format!(
                         "{id} was rejected as stale, but its sequence number was neither \
                          acknowledged nor reused"
@@ -144,7 +144,7 @@ impl Answers {
         let height = block.height();
         for id in self.acknowledged.get(&height).into_iter().flatten() {
             let acknowledged = committed.block(height).and_then(|agreed| outcome_in(agreed, *id));
-            violations.check(AcknowledgedStays, outcome_in(block, *id) == acknowledged, || {
+            violations.check(DurableReplies, outcome_in(block, *id) == acknowledged, || {
                 format!("{id} was acknowledged in block {height}, but {server} now applied {block}")
             });
         }
@@ -170,7 +170,7 @@ impl Answers {
         } else {
             committed.block(height).and_then(|block| outcome_in(block, id))
         };
-        violations.check(AcknowledgedStays, found == Some(outcome), || {
+        violations.check(DurableReplies, found == Some(outcome), || {
             let actual = match found {
                 Some(found) => format!("it is {found}"),
                 None => "that block does not contain it".to_owned(),
@@ -262,7 +262,7 @@ fn check_balance(
         return;
     }
     let held = committed.balance_at(account, height);
-    violations.check(AcknowledgedStays, held == Some(balance), || {
+    violations.check(DurableReplies, held == Some(balance), || {
         let actual = match held {
             Some(held) => format!("{account} held {held}"),
             None => format!("the balance of {account} is unknown"),

@@ -5,7 +5,7 @@
 //! server that relies on data which it could still lose. The disk is checked after every single
 //! write, because a crash at that point must leave a valid chain.
 
-use super::Property::{Durability, NothingGoesBack, OneVote, SoundDisk};
+use super::Property::{Durability, MonotonicTermsAndIndexes, OneVote, SoundDisk};
 use super::committed::Committed;
 use super::erasure::Copies;
 use super::replica::{Replica, is_quorum};
@@ -57,7 +57,7 @@ impl Disks {
             disk.write_state(violations, server, term, vote);
         }
         let base = snapshot.map_or(Index::ZERO, |(height, _)| height);
-        violations.check(NothingGoesBack, base >= previous, || {
+        violations.check(MonotonicTermsAndIndexes, base >= previous, || {
             format!("the snapshot of {server} goes back from index {previous} to {base}")
         });
 
@@ -324,7 +324,7 @@ impl Disk {
         vote: Option<ServerId>,
     ) {
         let previous = self.term;
-        violations.check(NothingGoesBack, term >= previous, || {
+        violations.check(MonotonicTermsAndIndexes, term >= previous, || {
             format!("the disk of {server} goes back from term {previous} to {term}")
         });
         let given = if term == previous { self.vote } else { None };

@@ -26,7 +26,7 @@ impl Checkers {
 
     /// Inspects an event of a run with signatures, before the other checkers do.
     pub(super) fn observe_lies(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Acted(action) => {
                 if let Action::Lie { server, trick } = **action {
                     self.tricks.set(server, trick);

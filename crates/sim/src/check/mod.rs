@@ -204,7 +204,7 @@ impl Checkers {
     /// Checks the next event.
     pub fn observe(&mut self, event: &Event) {
         // A commit report waits for the blocks that came with it. This event may end that wait.
-        self.check_pending_commit(&event.what);
+        self.check_pending_commit(&event.kind);
         // Checkers that outlive a page reload see the event numbers start again.
         if event.id == EventId(1) {
             self.members.reloaded();
@@ -216,7 +216,7 @@ impl Checkers {
             accountability.observe(event);
             self.observe_lies(event);
         }
-        match &event.what {
+        match &event.kind {
             EventKind::Server(server, fact) => {
                 self.observe_fact(*server, fact, event.into());
                 // A commit index that was just reported has not reached the model yet.

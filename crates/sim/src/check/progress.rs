@@ -6,7 +6,7 @@
 //!
 //! Only a server's own lies [excuse](super) what it does with its votes.
 
-use super::Property::{NothingGoesBack, OneVote, OrderedHeights};
+use super::Property::{MonotonicTermsAndIndexes, OneVote, OrderedHeights};
 use super::replica::Replica;
 use super::violations::Violations;
 use crate::trace::Envelope;
@@ -56,14 +56,14 @@ pub(super) fn voted(
 pub(super) fn recovered(violations: &mut Violations, replica: &Replica, term: Term) {
     let Replica { id, .. } = replica;
     let sent = replica.sent_vote.map_or(Term(0), |(term, _)| term);
-    violations.check_with_excuse(NothingGoesBack, term >= sent, replica.has_lied, || {
+    violations.check_with_excuse(MonotonicTermsAndIndexes, term >= sent, replica.has_lied, || {
         format!("{id} recovers in term {term}, after it sent a vote in term {sent}")
     });
 }
 
 /// Checks that a server's term does not decrease.
 pub(super) fn entered(violations: &mut Violations, replica: &Replica, term: Term) {
-    violations.check(NothingGoesBack, term >= replica.term, || {
+    violations.check(MonotonicTermsAndIndexes, term >= replica.term, || {
         format!("{} goes back from term {} to {term}", replica.id, replica.term)
     });
 }
@@ -71,14 +71,14 @@ pub(super) fn entered(violations: &mut Violations, replica: &Replica, term: Term
 /// Checks that a server's snapshot index does not decrease.
 pub(super) fn began_after(violations: &mut Violations, replica: &Replica, base: Index) {
     let previous = replica.log.base();
-    violations.check(NothingGoesBack, base >= previous, || {
+    violations.check(MonotonicTermsAndIndexes, base >= previous, || {
         format!("the snapshot of {} goes back from index {previous} to {base}", replica.id)
     });
 }
 
 /// Checks that a running server's commit index does not decrease.
 pub(super) fn committed(violations: &mut Violations, replica: &Replica, height: Index) {
-    violations.check(NothingGoesBack, height >= replica.committed, || {
+    violations.check(MonotonicTermsAndIndexes, height >= replica.committed, || {
         let Replica { id, committed, .. } = replica;
         format!("the commit index of {id} decreased from {committed} to {height}")
     });

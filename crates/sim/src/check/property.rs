@@ -32,7 +32,7 @@ pub enum Property {
     ExactlyOnce,
     /// Every result that a client received belongs to its request, is in the committed chain, and
     /// stays there.
-    AcknowledgedStays,
+    DurableReplies,
     /// All servers have the same balances at the same index.
     ReplicaAgreement,
     /// To its clients, the cluster behaves like a single bank that executes one request at a time.
@@ -41,7 +41,7 @@ pub enum Property {
     OneVote,
     /// A running server's term and its snapshot, commit and applied indexes never decrease. It
     /// never restarts in a term before its last vote.
-    NothingGoesBack,
+    MonotonicTermsAndIndexes,
     /// On each server: snapshot ≤ applied ≤ committed ≤ last index.
     OrderedHeights,
     /// A snapshot matches the committed chain and its balances at the snapshot's index.
@@ -70,11 +70,11 @@ impl Property {
         Self::Conservation,
         Self::NoOverdraft,
         Self::ExactlyOnce,
-        Self::AcknowledgedStays,
+        Self::DurableReplies,
         Self::ReplicaAgreement,
         Self::Linearizability,
         Self::OneVote,
-        Self::NothingGoesBack,
+        Self::MonotonicTermsAndIndexes,
         Self::OrderedHeights,
         Self::TrueSnapshot,
         Self::NoPhantoms,
@@ -92,7 +92,7 @@ impl Property {
             | Self::LeaderCompleteness
             | Self::StateMachineSafety
             | Self::ExactlyOnce
-            | Self::AcknowledgedStays
+            | Self::DurableReplies
             | Self::Linearizability
             | Self::TrueSnapshot
             | Self::NoPhantoms
@@ -103,7 +103,7 @@ impl Property {
             | Self::NoOverdraft
             | Self::ReplicaAgreement
             | Self::OneVote
-            | Self::NothingGoesBack
+            | Self::MonotonicTermsAndIndexes
             | Self::OrderedHeights
             | Self::SoundDisk => false,
         }
@@ -113,9 +113,9 @@ impl Property {
     /// as it was released.
     pub fn title(self) -> &'static str {
         match self {
-            Self::AcknowledgedStays => "Durable Replies",
+            Self::DurableReplies => "Durable Replies",
             Self::OneVote => "One Vote per Term",
-            Self::NothingGoesBack => "Monotonic Terms and Indexes",
+            Self::MonotonicTermsAndIndexes => "Monotonic Terms and Indexes",
             _ => self.name(),
         }
     }
@@ -132,11 +132,11 @@ impl Property {
             Self::Conservation => "Conservation of Money",
             Self::NoOverdraft => "No Overdraft",
             Self::ExactlyOnce => "Exactly Once",
-            Self::AcknowledgedStays => "Acknowledged Stays",
+            Self::DurableReplies => "Acknowledged Stays",
             Self::ReplicaAgreement => "Replica Agreement",
             Self::Linearizability => "Linearizability",
             Self::OneVote => "One Vote a Term",
-            Self::NothingGoesBack => "Nothing Goes Back",
+            Self::MonotonicTermsAndIndexes => "Nothing Goes Back",
             Self::OrderedHeights => "Ordered Heights",
             Self::TrueSnapshot => "True Snapshot",
             Self::NoPhantoms => "No Phantom Replies",
@@ -169,7 +169,7 @@ impl Property {
                 "A transfer is paid if and only if its account has sufficient funds at that point."
             }
             Self::ExactlyOnce => "No request takes effect twice.",
-            Self::AcknowledgedStays => {
+            Self::DurableReplies => {
                 "Every result that a client received belongs to its request, is in the committed \
                  chain, and stays there."
             }
@@ -179,7 +179,7 @@ impl Property {
                  time, between the request and its reply."
             }
             Self::OneVote => "A server votes at most once per term, even across restarts.",
-            Self::NothingGoesBack => {
+            Self::MonotonicTermsAndIndexes => {
                 "A running server's term and its snapshot, commit and applied indexes never \
                  decrease. It never restarts in a term before its last vote."
             }
@@ -213,11 +213,11 @@ impl Property {
             Self::ValidChain => "Bitcoin paper, §3 and §4",
             Self::Conservation | Self::NoOverdraft => "The bank's own rule",
             Self::ExactlyOnce => "Raft paper, §8; dissertation, §6.3",
-            Self::AcknowledgedStays => "Raft paper, §8; dissertation, §6.3 and §6.4",
+            Self::DurableReplies => "Raft paper, §8; dissertation, §6.3 and §6.4",
             Self::ReplicaAgreement => "Raft paper, §2",
             Self::Linearizability => "Herlihy and Wing, 1990; Raft paper, §8",
             Self::OneVote => "Raft paper, figure 2; openraft and etcd-io/raft",
-            Self::NothingGoesBack => "etcd-io/raft, TLA+ specification",
+            Self::MonotonicTermsAndIndexes => "etcd-io/raft, TLA+ specification",
             Self::OrderedHeights => "openraft, log state invariants",
             Self::TrueSnapshot => "Raft paper, §7",
             Self::NoPhantoms => "Raft paper, §8; dissertation, §6.4",

@@ -76,10 +76,10 @@ impl TestTrace {
         trace
     }
 
-    pub(super) fn event(&mut self, what: EventKind) -> &mut Self {
+    pub(super) fn event(&mut self, kind: EventKind) -> &mut Self {
         self.events += 1;
         let (id, at) = (EventId(self.events), Time(self.events * 1000));
-        self.checkers.observe(&Event { id, at, cause: None, what });
+        self.checkers.observe(&Event { id, at, cause: None, kind });
         self
     }
 
@@ -211,7 +211,7 @@ impl TestTrace {
         let found: Vec<_> = self.checkers.violations().collect();
         let properties: Vec<_> = found.iter().map(|violation| violation.property).collect();
         assert_eq!(properties, expected, "{found:#?}");
-        found.first().map_or(String::new(), |violation| violation.what.clone())
+        found.first().map_or(String::new(), |violation| violation.text.clone())
     }
 }
 

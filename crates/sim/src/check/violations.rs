@@ -23,7 +23,7 @@ pub struct Violation {
     /// The client request involved, if any.
     pub request: Option<RequestId>,
     /// A sentence that describes the violation, naming servers, terms and indexes.
-    pub what: String,
+    pub text: String,
 }
 
 /// The result for one invariant.
@@ -125,7 +125,7 @@ impl Violations {
 
         // The first unexcused violation is kept apart, so that an excused one cannot hide a later
         // bug.
-        let found = || Violation { property, event, at, request, what: describe() };
+        let found = || Violation { property, event, at, request, text: describe() };
         if is_excusable && self.has_excuse {
             result.first.get_or_insert_with(found);
         } else {
@@ -168,6 +168,6 @@ impl From<&Event> for Moment {
 /// Formats as `State Machine Safety, at 12.345ms (event 7): S1 …`.
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}, at {} (event {}): {}", self.property, self.at, self.event.0, self.what)
+        write!(f, "{}, at {} (event {}): {}", self.property, self.at, self.event.0, self.text)
     }
 }

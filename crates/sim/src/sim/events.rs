@@ -372,11 +372,11 @@ impl World {
     }
 
     /// Adds an event to the outbox, and returns its id for use as a cause.
-    pub(super) fn record(&mut self, cause: Option<EventId>, what: EventKind) -> EventId {
+    pub(super) fn record(&mut self, cause: Option<EventId>, kind: EventKind) -> EventId {
         self.last_event.0 += 1;
         let id = self.last_event;
         assert!(cause.is_none_or(|cause| cause < id), "a cause comes before what it causes");
-        self.outbox.events.push(Event { id, at: self.schedule.now, cause, what });
+        self.outbox.events.push(Event { id, at: self.schedule.now, cause, kind });
         id
     }
 

@@ -62,7 +62,7 @@ fn a_paused_server_does_nothing_until_it_resumes() {
     let at = simulation.trace().last_id();
     pay(&mut simulation);
     run(&mut simulation, Span::secs(20));
-    let did = simulation.trace().after(at).find(|event| event.what.server() == Some(paused));
+    let did = simulation.trace().after(at).find(|event| event.kind.server() == Some(paused));
     assert!(did.is_none(), "{did:?}");
     assert_ne!(leader(&simulation), paused);
     let action = Action::Nudge { server: paused };
@@ -197,12 +197,12 @@ fn a_tampered_block_is_refused_even_at_difficulty_0() {
     simulation.act(Action::Tamper { from, to }).expect("there is such a link");
     pay(&mut simulation);
     run(&mut simulation, Span::secs(5));
-    let altered = |what: &EventKind| matches!(what, EventKind::Tampered(envelope) if envelope.to == Endpoint::Server(to));
-    let refused = |what: &EventKind| matches!(what, EventKind::Server(id, Fact::BlockRefused { .. }) if *id == to);
+    let altered = |kind: &EventKind| matches!(kind, EventKind::Tampered(envelope) if envelope.to == Endpoint::Server(to));
+    let refused = |kind: &EventKind| matches!(kind, EventKind::Server(id, Fact::BlockRefused { .. }) if *id == to);
     let events: Vec<_> = simulation.trace().iter().collect();
-    let first = events.iter().position(|event| altered(&event.what)).expect("it was altered");
-    assert_eq!(events.iter().filter(|event| altered(&event.what)).count(), 1);
-    assert!(events[first..].iter().any(|event| refused(&event.what)));
+    let first = events.iter().position(|event| altered(&event.kind)).expect("it was altered");
+    assert_eq!(events.iter().filter(|event| altered(&event.kind)).count(), 1);
+    assert!(events[first..].iter().any(|event| refused(&event.kind)));
     assert_healthy(&simulation);
 }
 

@@ -36,7 +36,7 @@ fn run(simulation: &mut Simulation, span: Span) {
 fn action_counts(simulation: &Simulation) -> BTreeMap<String, usize> {
     let mut counted = BTreeMap::new();
     for event in simulation.trace().iter() {
-        if let EventKind::Acted(action) = &event.what {
+        if let EventKind::Acted(action) = &event.kind {
             let word = action.to_string().split(' ').next().unwrap_or_default().to_owned();
             *counted.entry(word).or_default() += 1;
         }
@@ -82,7 +82,7 @@ fn load_sends_requests_at_its_rate() {
     run(&mut simulation, Span::secs(30));
     let (mut asked, mut committed, mut refused, mut read) = (0, 0, 0, 0);
     for event in simulation.trace().iter() {
-        match &event.what {
+        match &event.kind {
             EventKind::Acted(action) if matches!(**action, Action::Submit { .. }) => {
                 assert_eq!(event.cause, Some(on), "the load action is the cause");
             }

@@ -31,7 +31,7 @@ fn flight(simulation: &Simulation, message: MessageId) -> Flight {
 /// Returns each time at which a message arrived.
 fn arrivals(simulation: &Simulation, message: MessageId) -> Vec<Time> {
     let arrived = simulation.trace().iter().filter(
-        |event| matches!(&event.what, EventKind::Arrived(envelope) if envelope.message == message),
+        |event| matches!(&event.kind, EventKind::Arrived(envelope) if envelope.message == message),
     );
     arrived.map(|event| event.at).collect()
 }

@@ -157,7 +157,7 @@ impl<D: Disk> Mirror<D> {
     /// which some writes may have arrived.
     fn copy_changed(&mut self, simulation: &Simulation, since: EventId) {
         for event in simulation.trace().after(since) {
-            match &event.what {
+            match &event.kind {
                 EventKind::Crashed { server, .. } => self.copy_server(simulation, *server),
                 EventKind::Acted(action) => {
                     if let Action::Edit { server, .. }

@@ -111,8 +111,8 @@ fn the_checkers_catch_the_outcome_of_another_request_in_revision_5() {
     let mut bank = open(with_unanswered(disks_with(Paid::OnlyOnLeader), 50), Revision(5));
     act(&mut bank, &["nudge S1"]);
     let violation = bank.checkers().violations().next().unwrap();
-    assert_eq!(violation.property, Property::AcknowledgedStays);
-    assert!(violation.what.contains("asked to pay Bob 50"), "{violation}");
+    assert_eq!(violation.property, Property::DurableReplies);
+    assert!(violation.text.contains("asked to pay Bob 50"), "{violation}");
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn the_checkers_catch_an_unknown_outcome_that_a_block_has() {
 
     bank.trace().after(start).for_each(|event| current.observe(event));
     let violation = current.violations().next().unwrap();
-    assert!(violation.what.contains("Alice #1 was called unknown"), "{violation}");
+    assert!(violation.text.contains("Alice #1 was called unknown"), "{violation}");
 }
 
 /// Returns disks with two blocks 3 that use Alice's first number. That of S1 pays 50, and is not

@@ -121,7 +121,7 @@ fn the_checkers_catch_the_reused_number_of_revision_4() {
             assert_eq!((id.seq, verdict), (1, Verdict::Committed { height: Index(2) }));
             assert_eq!(committed_balance(&simulation), Some(90), "no money has moved");
             let violated = simulation.checkers().violations().map(|found| found.property);
-            assert_eq!(violated.collect::<Vec<_>>(), [Property::AcknowledgedStays]);
+            assert_eq!(violated.collect::<Vec<_>>(), [Property::DurableReplies]);
         }
     }
 }

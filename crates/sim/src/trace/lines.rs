@@ -11,7 +11,7 @@ use raftbank_raft::{AppendOutcome, Message};
 
 /// Formats an event as a log line, or returns `None` if the format has no line for it.
 pub fn line(event: &Event) -> Option<String> {
-    let text = match &event.what {
+    let text = match &event.kind {
         EventKind::Sent(envelope) => sent(envelope)?,
         EventKind::Server(server, fact) => {
             let (kind, fields) = of_fact(fact)?;

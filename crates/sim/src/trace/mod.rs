@@ -49,7 +49,7 @@ pub struct Event {
     pub at: Time,
     /// The event that caused this one; `None` for timers and for actions from outside.
     pub cause: Option<EventId>,
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kinds of events.

@@ -89,7 +89,7 @@ mod tests {
             id: EventId(id),
             at: Time(id),
             cause: None,
-            what: EventKind::Acted(Action::Heal.into()),
+            kind: EventKind::Acted(Action::Heal.into()),
         }
     }
 

@@ -10,7 +10,7 @@ use std::fmt;
 /// `12.345ms S1 leads term 3`
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.at, self.what)
+        write!(f, "{} {}", self.at, self.kind)
     }
 }
 

@@ -61,7 +61,7 @@ pub(crate) fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>
         event.prevent_default();
         match shortcut {
             Shortcut::Find => find.emit(()),
-            _ => runtime.send(Command::Press(shortcut, server)),
+            _ => runtime.send(Command::Shortcut(shortcut, server)),
         }
     })
 }

@@ -186,7 +186,7 @@ pub fn App() -> Html {
             .details
             .inspector
             .as_ref()
-            .map_or(page.narration.headline(), |inspector| &inspector.say);
+            .map_or(page.narration.headline(), |inspector| &inspector.explanation);
         let window = page.details.views.iter().find_map(ViewModel::window);
         html! {
             <main key="bank" {class}>
@@ -272,7 +272,7 @@ fn cluster_region(page: &PageModel, send: &Callback<Command>) -> Html {
                 { facts_card(inspector, send) }
             }
             if let Some(shared) = &page.share {
-                { share::preview(shared, &page.timeline.film, send) }
+                { share::preview(shared, &page.timeline.track, send) }
             }
         </section>
     }

@@ -8,7 +8,7 @@ pub(crate) fn view(paper: &Printout) -> Html {
     html! {
         <article class="printout">
             <p>{ "Raftbank" }<span>{ &paper.about }</span></p>
-            <h1>{ &paper.says }</h1>
+            <h1>{ &paper.text }</h1>
             <>{ for paper.scenes.iter().map(section) }</>
             if !paper.led_here.is_empty() {
                 <h2>{ "What led to it" }</h2>
@@ -25,10 +25,10 @@ fn section(context: &PrintContext) -> Html {
     html! {
         <section>
             <div class="figure print">{ picture }</div>
-            if !context.says.is_empty() {
+            if !context.text.is_empty() {
                 <div>
                     <p class="step">{ &context.step }</p>
-                    <h2>{ prose::plain(&context.says) }</h2>
+                    <h2>{ prose::plain(&context.text) }</h2>
                     <>{ for context.asks.iter().map(quiz) }</>
                 </div>
             }

@@ -33,7 +33,7 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
             </aside>
             { main_picture(page, send) }
             <footer>
-                <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
+                <section aria-label="Timeline" inert=true><TrackView track={page.timeline.track.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">
                     if open_options > 0 {
                         <span><kbd>{ format!("1–{open_options}") }</kbd>{ "choose" }</span>

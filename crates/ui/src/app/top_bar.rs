@@ -49,7 +49,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
         if is_comparing { Command::Return } else { Command::Compare(CompareCommand::Open) };
     // The button that leaves a comparison or Learn is named for where it returns to.
     let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
-    let way_back = if is_over_lesson { "Lesson" } else { "Bank" };
+    let return_label = if is_over_lesson { "Lesson" } else { "Bank" };
     let is_sharing = state.panel == Some(Panel::Share);
     let nav_button = |name: &'static str, class: &'static str, is_active: bool, command| {
         html! { <button {class} aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
@@ -106,13 +106,13 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
             }
             <nav aria-label="Main">
                 if is_comparing {
-                    <button onclick={press(send, Command::Return)}>{ way_back }</button>
+                    <button onclick={press(send, Command::Return)}>{ return_label }</button>
                 } else if is_changing {
                     <button onclick={press(send, change.clone())}>{ "Bank" }</button>
                 } else if offers_tour {
-                    <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                    <button class="tour" onclick={press(send, Command::OpenLesson(TOUR))}>{ "Take the tour" }</button>
                 } else {
-                    <button onclick={press(send, Command::Learn)}>{ way_back }</button>
+                    <button onclick={press(send, Command::Learn)}>{ return_label }</button>
                 }
                 { nav_button("Learn", "to-learn", is_learning, Command::Learn) }
                 { nav_button("Compare", "to-compare", is_comparing, compare) }

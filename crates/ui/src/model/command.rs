@@ -1,8 +1,6 @@
 //! The commands that components send. Only the runtime executes them, so components hold no logic.
 //!
-//! The runtime's controller routes them (`runtime::controller::commands`). Some variants have names
-//! that an earlier release made public: `Stage` is the diagram, `Dock` and `Work` are the workspace,
-//! and `Story` is a lesson.
+//! The runtime's controller routes them (`runtime::controller::commands`).
 
 mod banks;
 mod compare;
@@ -40,17 +38,17 @@ pub enum Command {
     /// Applies an action to the simulation, as scripts can.
     Act(Action),
     /// Handles a keyboard shortcut, with the server whose number was pressed, if any.
-    Press(Shortcut, Option<ServerId>),
+    Shortcut(Shortcut, Option<ServerId>),
     Play(bool),
     /// Runs up to the next event, and pauses.
     Step,
     /// Plays up to the next event on the timeline. Sent again meanwhile, it skips there.
-    Beat,
+    PlayToNextMark,
     Travel(Travel),
     /// Sets the speed, by its index in the list of speeds.
     Speed(usize),
     /// Switches automatic speed on or off: time passes faster while only heartbeats are in flight.
-    SlowDown(bool),
+    AutoSpeed(bool),
     Reset {
         seed: u64,
     },
@@ -62,7 +60,7 @@ pub enum Command {
     /// Undoes the last change that can be undone.
     Undo,
     /// Dismisses the violation, or the proved lie, that this event reported.
-    HearPromise(EventId),
+    DismissAlarm(EventId),
     /// Shows a step of checking the signatures that prove a lie. `None` ends the check.
     CheckLie(Option<usize>),
     /// Restores a server's links to the other servers.
@@ -77,7 +75,7 @@ pub enum Command {
     SearchLog(Query),
     ChooseFile,
     /// Opens the log viewer in place of the bank.
-    OwnRaft,
+    LogViewer,
     Compare(CompareCommand),
     /// Opens the race, a simulated double-spend attack, with the options in this URL fragment or
     /// with its defaults.
@@ -91,7 +89,7 @@ pub enum Command {
     /// Starts a cluster from these logs. The given server times out first.
     PlayLogs(Box<LabStart>),
     /// Opens or closes the workspace.
-    Work(bool),
+    ShowWorkspace(bool),
     /// Reports the diagram's new size.
     Pane(Pane),
     /// Shows blocks up to this index in the inspector. `None` follows the tip.
@@ -100,9 +98,9 @@ pub enum Command {
     /// Changes what the blockchain strip shows.
     Strip(StripCommand),
     /// Changes the state of the workspace.
-    Dock(workspace::WorkspaceCommand),
+    Workspace(workspace::WorkspaceCommand),
     /// Handles a click or a drag in the diagram.
-    Stage(DiagramCommand),
+    Diagram(DiagramCommand),
     ServerMenu(ServerMenuCommand),
     /// Seeks to an event, and shows it in the event log.
     Jump(u64),
@@ -123,7 +121,7 @@ pub enum Command {
     /// Passes on the link with a student's work.
     Deliver(Delivery),
     /// Cancels the loading of a run.
-    Abandon,
+    CancelLoading,
     Display(Display),
     /// Opens the text of a run, a bank, a scenario, a list of payments or a link, or checks a
     /// receipt (a payment's signed proof).
@@ -133,17 +131,17 @@ pub enum Command {
     /// Opens or closes the list of lessons.
     Learn,
     /// Starts a lesson of the course by name, or resumes it where it was left.
-    Lesson(&'static str),
+    OpenLesson(&'static str),
     /// Opens this scenario text as a lesson.
     Scenario(Rc<str>),
     /// Navigates in the current lesson, or answers its question.
-    Story(LessonCommand),
+    Lesson(LessonCommand),
     /// Shows the current run as scenario text.
     ShowText,
     /// Starts the bank of a first visit. A saved bank that cannot be read moves to the list.
     StartAnew,
     /// Tries to save a bank that lives in memory.
-    KeepAgain,
+    RetrySaving,
     Banks(BanksCommand),
     /// Reloads the page, which opens the saved bank.
     Reload,
@@ -222,7 +220,7 @@ pub enum Travel {
     /// Shows another branch beside this one, or none.
     Compare(Option<BranchId>),
     /// Makes this branch the live one. A branch of the user's own bank becomes a new bank.
-    GoOn(BranchId),
+    MakeLive(BranchId),
     Delete(BranchId),
 }
 
@@ -236,11 +234,11 @@ pub enum DiagramCommand {
     /// Drops the dragged server.
     Drop,
     /// Cancels the drag.
-    Keep,
+    CancelDrag,
     /// Moves a server to the next or the previous group of the partition.
     Move { server: ServerId, forward: bool },
     /// Moves a server into a group of its own.
-    Part { server: ServerId },
+    Isolate { server: ServerId },
 }
 
 /// A request from the timeline's track. The log viewer handles these itself, without a [`Command`].
@@ -280,9 +278,9 @@ pub enum Download {
     /// The signed receipt that proves a payment's outcome.
     Receipt(RequestId),
     /// The image that is set up in Share, as SVG.
-    Drawing,
+    Svg,
     /// The same image as PNG.
-    Photograph,
+    Png,
     /// The raw value of a storage key that cannot be parsed.
     Key(String),
     /// The space-time diagram, as it is shown.

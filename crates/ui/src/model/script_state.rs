@@ -19,7 +19,7 @@ pub fn state(branches: &Branches, is_saved: bool) -> Value {
     let now_ms = world.now().as_ms();
     let counters = world.channel().counters();
     let violations = simulation.checkers().violations();
-    let violations = violations.map(|found| format!("{}: {}", found.property, found.what));
+    let violations = violations.map(|found| format!("{}: {}", found.property, found.text));
     json!({
         "now_ms": now_ms,
         "looking_at_ms": viewed.looks_back().then_some(now_ms),

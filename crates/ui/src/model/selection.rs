@@ -31,7 +31,7 @@ pub enum Selection {
     /// A moment of the run, in the charts.
     Moment(Time),
     /// An invariant.
-    Promise(Property),
+    Invariant(Property),
 }
 
 impl Selection {
@@ -62,7 +62,7 @@ impl Selection {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     /// The Settings overview: servers, delay, difficulty, and links to the next four panels.
-    ThisRun,
+    Settings,
     /// The clients, their balances, and spare servers.
     Members,
     /// Automatic payments, random faults and the network.
@@ -136,7 +136,7 @@ pub struct DiagramState {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Emphasis {
     /// The highlighted servers and clients. If there are any, the others are dimmed.
-    pub lit: Vec<Endpoint>,
+    pub highlighted: Vec<Endpoint>,
     /// The server that a challenge is about, and whether its goal is reached.
     pub goal: Option<(ServerId, bool)>,
     /// The servers whose state differs in the compared branch.
@@ -156,7 +156,7 @@ pub struct Emphasis {
 impl Emphasis {
     /// Whether an endpoint is dimmed, because only others are highlighted.
     pub(crate) fn dims(&self, endpoint: Endpoint) -> bool {
-        !self.lit.is_empty() && !self.lit.contains(&endpoint)
+        !self.highlighted.is_empty() && !self.highlighted.contains(&endpoint)
     }
 }
 
@@ -171,7 +171,7 @@ pub struct UiState {
     pub shows_workspace: bool,
     pub emphasis: Emphasis,
     /// The size class of the screen.
-    pub form: ScreenSize,
+    pub screen_size: ScreenSize,
     /// The newest block in the inspector; `None` follows the tip.
     pub blocks_to: Option<u64>,
     /// The event that the user jumped to, which the event log highlights.
@@ -180,7 +180,7 @@ pub struct UiState {
     /// Whether the headline's "Why?" is answered below it.
     pub is_explaining: bool,
     /// The state of the workspace.
-    pub dock: workspace::WorkspaceState,
+    pub workspace: workspace::WorkspaceState,
     pub tampering: Option<Rc<Tampering>>,
     pub strip: StripState,
     /// The contents of [`Panel::HandIn`], from when it was last open.
@@ -196,11 +196,11 @@ impl UiState {
     /// shown.
     pub(crate) fn for_new_run(self) -> Self {
         Self {
-            form: self.form,
+            screen_size: self.screen_size,
             panel: self.panel,
             pane: self.pane,
             shows_workspace: self.shows_workspace,
-            dock: self.dock.for_new_run(),
+            workspace: self.workspace.for_new_run(),
             strip: self.strip.rewound(),
             hand_in: self.hand_in,
             ..Self::default()

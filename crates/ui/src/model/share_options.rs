@@ -137,8 +137,8 @@ impl ShareOptions {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let mut run = run.clone();
         run.name = filled(&self.name);
-        run.look.caption = filled(&self.caption);
-        run.look.from = from;
+        run.initial_view.caption = filled(&self.caption);
+        run.initial_view.from = from;
         run
     }
 

@@ -33,8 +33,8 @@ pub enum Shortcut {
     /// Shows the list of shortcuts.
     Keys,
     /// Plays up to the next event on the timeline.
-    Beat,
-    BeatBack,
+    PlayToNextMark,
+    BackToMark,
     /// Closes the topmost thing that is open: a form, a panel, the selection or the projector.
     Back,
 }
@@ -43,8 +43,8 @@ impl Shortcut {
     /// Whether it is one that presents. The others would take a question off the projector, and a remote
     /// has keys such as `b` and `.` for blanking the screen.
     pub(crate) fn keeps_slide(self) -> bool {
-        use Shortcut::{Back, Beat, BeatBack, Faster, PlayOrPause, Slower};
-        matches!(self, PlayOrPause | Slower | Faster | Beat | BeatBack | Back)
+        use Shortcut::{Back, PlayToNextMark, BackToMark, Faster, PlayOrPause, Slower};
+        matches!(self, PlayOrPause | Slower | Faster | PlayToNextMark | BackToMark | Back)
     }
 
     /// Whether the shortcut repeats while its key is held. Toggles and actions on the bank do not.
@@ -58,7 +58,7 @@ impl Shortcut {
 pub struct KeyBinding {
     /// Values of `KeyboardEvent.key`. `1` stands for the digits 1 to 9.
     pub keys: &'static [&'static str],
-    pub deed: Shortcut,
+    pub shortcut: Shortcut,
     pub about: &'static str,
 }
 
@@ -72,7 +72,7 @@ pub struct Group {
 }
 
 const fn row(keys: &'static [&'static str], shortcut: Shortcut, about: &'static str) -> KeyBinding {
-    KeyBinding { keys, deed: shortcut, about }
+    KeyBinding { keys, shortcut: shortcut, about }
 }
 
 pub const GROUPS: [Group; 4] = [
@@ -122,8 +122,8 @@ pub const GROUPS: [Group; 4] = [
         name: "On a projector",
         on_projector: true,
         rows: &[
-            row(&["ArrowRight", "PageDown"], Shortcut::Beat, "Play to the next event"),
-            row(&["ArrowLeft", "PageUp"], Shortcut::BeatBack, "Back"),
+            row(&["ArrowRight", "PageDown"], Shortcut::PlayToNextMark, "Play to the next event"),
+            row(&["ArrowLeft", "PageUp"], Shortcut::BackToMark, "Back"),
         ],
     },
 ];
@@ -192,7 +192,7 @@ pub fn find(
     let key = if server.is_some() { "1" } else { key };
     let groups = GROUPS.iter().filter(|group| on_projector || !group.on_projector);
     let mut rows = groups.flat_map(|group| group.rows);
-    let shortcut = rows.find(|row| row.keys.contains(&key))?.deed;
+    let shortcut = rows.find(|row| row.keys.contains(&key))?.shortcut;
     (!held || shortcut.may_repeat()).then_some((shortcut, server))
 }
 
@@ -229,7 +229,7 @@ mod tests {
             for key in row.keys {
                 assert!(seen.insert(*key), "'{key}' is there twice");
                 let found = find(plain(key), Focus::Nothing, group.on_projector);
-                assert_eq!(found.map(|(shortcut, _)| shortcut), Some(row.deed), "{key}");
+                assert_eq!(found.map(|(shortcut, _)| shortcut), Some(row.shortcut), "{key}");
             }
         }
     }

@@ -43,7 +43,7 @@ pub enum EmbedParts {
     Clock,
     /// The timeline and the sidebar.
     #[default]
-    Story,
+    Sidebar,
 }
 
 impl EmbedParts {
@@ -51,7 +51,7 @@ impl EmbedParts {
         match self {
             Self::Nothing => "nothing",
             Self::Clock => "clock",
-            Self::Story => "story",
+            Self::Sidebar => "story",
         }
     }
 

@@ -106,8 +106,9 @@ impl Journal {
         let caption =
             format!("This is the run a moment before the engine stopped{last_action} ({message}).");
         let caption = Some(caption.chars().take(MAX_CAPTION).collect());
-        let look = InitialView { from: Some(self.earlier), caption, ..InitialView::default() };
-        Run { look, ..self.run.clone() }
+        let initial_view =
+            InitialView { from: Some(self.earlier), caption, ..InitialView::default() };
+        Run { initial_view, ..self.run.clone() }
     }
 }
 

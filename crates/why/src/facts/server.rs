@@ -151,7 +151,7 @@ impl ServerFact<'_> {
             }
             Self::InTermSince { event, cause, .. } => {
                 let at = timestamp(event.at);
-                let text = match (&event.what, cause.map(|cause| &cause.what)) {
+                let text = match (&event.kind, cause.map(|cause| &cause.kind)) {
                     (EventKind::Server(_, raftbank_bank::server::Fact::Recovered { .. }), _) => {
                         format!("It recovered from its disk at {at}.")
                     }
@@ -192,7 +192,7 @@ impl<'a> Contact<'a> {
 
 fn went_down(ended: &Event, culprit: CrashCause<'_>) -> Reason {
     let at = timestamp(ended.at);
-    let (verb, detail) = match &ended.what {
+    let (verb, detail) = match &ended.kind {
         EventKind::Stopped(_, StopReason::Unreadable(error)) => {
             ("failed to start", format!(" {}.", error.why))
         }

@@ -80,7 +80,7 @@ impl GroundTruth<'_> {
                     }
                     Decider::OwnDisk(sync) => {
                         recording.turn(sync) == recording.turn(commit_event)
-                            && matches!(sync.what, EventKind::Persisted(id, _) if id == leader)
+                            && matches!(sync.kind, EventKind::Persisted(id, _) if id == leader)
                     }
                     Decider::Unknown => true,
                 };
@@ -153,7 +153,7 @@ impl GroundTruth<'_> {
     }
 
     fn was_applied(&self, block: &Block) -> bool {
-        let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block: applied, .. }) if applied.hash() == block.hash());
+        let applies = |event: &Event| matches!(&event.kind, EventKind::Server(_, Fact::Applied { block: applied, .. }) if applied.hash() == block.hash());
         self.recording.events.iter().rev().any(applies)
     }
 

@@ -80,7 +80,7 @@ impl GroundTruth<'_> {
                 let mut events =
                     since.map_or(&recording.events[..], |since| recording.since(since)).iter();
                 let campaigns = |event: &Event| {
-                    let EventKind::Server(_, fact) = &event.what else { return false };
+                    let EventKind::Server(_, fact) = &event.kind else { return false };
                     matches!(fact, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_))
                 };
                 ("no timeout yet", !events.any(campaigns))
@@ -91,7 +91,7 @@ impl GroundTruth<'_> {
                 let is_origin = |timer: &Event| {
                     let campaigns =
                         |role| matches!(role, Some(Role::Candidate | Role::PreCandidate));
-                    matches!(timer.what, EventKind::Timer(Endpoint::Server(id)) if id == server)
+                    matches!(timer.kind, EventKind::Timer(Endpoint::Server(id)) if id == server)
                         && recording.states(server, timer, None).all(|state| campaigns(state.role))
                 };
                 let is_candidate = (state.role, state.term) == (Some(Role::Candidate), term);
@@ -100,7 +100,7 @@ impl GroundTruth<'_> {
             ElectionFact::Campaigned { began, cause, trigger } => {
                 let (kind, is_true) = match trigger {
                     Trigger::Timeout => {
-                        ("campaign: timeout", matches!(cause.what, EventKind::Timer(_)))
+                        ("campaign: timeout", matches!(cause.kind, EventKind::Timer(_)))
                     }
                     Trigger::Nudge(server) => {
                         ("campaign: nudge", action(cause) == Some(&Action::Nudge { server }))
@@ -282,11 +282,11 @@ impl GroundTruth<'_> {
         let members = before.members.as_ref();
         match how {
             LeaderLoss::Crashed => {
-                ("leader crashed", matches!(ended.what, EventKind::Crashed { .. }))
+                ("leader crashed", matches!(ended.kind, EventKind::Crashed { .. }))
             }
             LeaderLoss::Stopped(expected) => (
                 "leader stopped",
-                matches!(&ended.what, EventKind::Stopped(_, reason) if reason == expected),
+                matches!(&ended.kind, EventKind::Stopped(_, reason) if reason == expected),
             ),
             LeaderLoss::LaterTerm(later) => (
                 "leader heard a later term",

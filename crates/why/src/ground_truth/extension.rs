@@ -76,7 +76,7 @@ impl GroundTruth<'_> {
     /// Whether no honest server has begun to mine a block of this term at a lower index.
     fn is_first_of_term(&self, height: Index, term: Term) -> bool {
         let is_earlier = |event: &Event| {
-            let Some(miner) = event.what.server() else { return false };
+            let Some(miner) = event.kind.server() else { return false };
             matches!(reported(event, miner), Some(Fact::MiningBegan { height: index, .. }) if *index < height)
                 && self.recording.after(miner, event).term == term
                 && !self.recording.liars.contains(&miner)

@@ -158,7 +158,7 @@ fn check_run(seed: u64) -> Report {
 /// Whether an event starts a rare, short-lived state that is worth asking about at once.
 fn is_fault(event: &Event) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Stopped(..)
             | EventKind::Server(
                 _,

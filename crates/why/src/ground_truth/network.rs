@@ -90,7 +90,7 @@ impl GroundTruth<'_> {
     ) -> CheckResult {
         // The time at which a message arrives, provided that it is a copy of the one in `sent`.
         let due = |copy| {
-            let mut copies = self.recording.copies(sent).filter_map(|event| event.what.envelope());
+            let mut copies = self.recording.copies(sent).filter_map(|event| event.kind.envelope());
             let flight = self.world.flight(copy)?;
             copies.any(|envelope| envelope.message == copy).then_some(flight.arrives_at)
         };
@@ -123,7 +123,7 @@ impl GroundTruth<'_> {
         dropped: &Event,
         cause: &DropCause<'_>,
     ) -> CheckResult {
-        let EventKind::Dropped(_, actual) = dropped.what else { return ("dropped", false) };
+        let EventKind::Dropped(_, actual) = dropped.kind else { return ("dropped", false) };
 
         // An action is rightly blamed if the fault lasted from it to the drop.
         let has_fault = |channel: &Channel| match actual {

@@ -170,7 +170,7 @@ impl Recording {
         }
         for (id, node) in world.nodes() {
             let new = &self.events[known..];
-            let touches = |event: &Event| match &event.what {
+            let touches = |event: &Event| match &event.kind {
                 EventKind::Acted(_) => true,
                 EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(id),
                 other => other.server() == Some(id),
@@ -182,7 +182,7 @@ impl Recording {
                 // which saves most comparisons.
                 let stored = &self.now(id).disk;
                 let may_write = new.iter().any(|event| {
-                    !matches!(event.what, EventKind::Server(..)) && event.what.envelope().is_none()
+                    !matches!(event.kind, EventKind::Server(..)) && event.kind.envelope().is_none()
                 });
                 let disk = if may_write && **stored != *node.disk().image() {
                     Rc::new(node.disk().image().clone())
@@ -224,8 +224,8 @@ impl Recording {
     /// network.
     fn index(&mut self, event: &Event) {
         // A duplicate has a message id of its own, but counts as a copy of the original.
-        if let Some(envelope) = event.what.envelope() {
-            let original = match event.what {
+        if let Some(envelope) = event.kind.envelope() {
+            let original = match event.kind {
                 EventKind::Sent(_) => event.id,
                 EventKind::Duplicated(_) => {
                     self.original(self.cause(event).expect("a copy has a source"))
@@ -237,7 +237,7 @@ impl Recording {
         }
 
         // The world only has the present links, so their history is rebuilt from the actions.
-        let EventKind::Acted(action) = &event.what else { return };
+        let EventKind::Acted(action) = &event.kind else { return };
         let mut channel = self.channel_at(event.id).clone();
         match (**action).clone() {
             Action::Isolate { server } => channel.isolate(server, self.states.keys().copied()),
@@ -300,8 +300,8 @@ impl Recording {
 
     /// True if a running server went down in an event. A repair may restart it in the same turn.
     pub(super) fn goes_down(&self, id: ServerId, event: &Event) -> bool {
-        let is_end = matches!(event.what, EventKind::Crashed { .. } | EventKind::Stopped(..));
-        is_end && event.what.server() == Some(id) && self.before(id, event).is_up()
+        let is_end = matches!(event.kind, EventKind::Crashed { .. } | EventKind::Stopped(..));
+        is_end && event.kind.server() == Some(id) && self.before(id, event).is_up()
     }
 
     fn at_turn(&self, id: ServerId, turn: u64) -> &State {
@@ -337,7 +337,7 @@ impl Recording {
 
     /// Returns the event that sent the original of the message in `event`.
     pub(super) fn original(&self, event: &Event) -> EventId {
-        self.originals[&event.what.envelope().expect("the event is about a message").message]
+        self.originals[&event.kind.envelope().expect("the event is about a message").message]
     }
 
     /// Iterates over the events of all copies of the message in `event`.
@@ -347,13 +347,13 @@ impl Recording {
 
     /// Returns the first arrival of any copy of a message.
     pub(super) fn arrival(&self, sent: &Event) -> Option<&Event> {
-        self.copies(sent).find(|event| matches!(event.what, EventKind::Arrived(_)))
+        self.copies(sent).find(|event| matches!(event.kind, EventKind::Arrived(_)))
     }
 
     /// True if every copy of a message was dropped before an event.
     pub(super) fn is_lost_before(&self, sent: &Event, end: EventId) -> bool {
         let balance =
-            self.copies(sent).filter(|event| event.id < end).map(|event| match event.what {
+            self.copies(sent).filter(|event| event.id < end).map(|event| match event.kind {
                 EventKind::Sent(_) | EventKind::Duplicated(_) => 1,
                 EventKind::Dropped(..) => -1,
                 _ => 0,
@@ -373,23 +373,23 @@ pub(super) fn raft(envelope: &Envelope) -> Option<(ServerId, ServerId, &Message<
 }
 
 pub(super) fn sent(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    if let EventKind::Sent(envelope) = &event.what { raft(envelope) } else { None }
+    if let EventKind::Sent(envelope) = &event.kind { raft(envelope) } else { None }
 }
 
 pub(super) fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    if let EventKind::Arrived(envelope) = &event.what { raft(envelope) } else { None }
+    if let EventKind::Arrived(envelope) = &event.kind { raft(envelope) } else { None }
 }
 
 /// Returns the fact that this server reported in an event, if any.
 pub(super) fn reported(event: &Event, id: ServerId) -> Option<&Fact> {
-    match &event.what {
+    match &event.kind {
         EventKind::Server(server, fact) if *server == id => Some(fact),
         _ => None,
     }
 }
 
 pub(super) fn action(event: &Event) -> Option<&Action> {
-    if let EventKind::Acted(action) = &event.what { Some(action) } else { None }
+    if let EventKind::Acted(action) = &event.kind { Some(action) } else { None }
 }
 
 /// True if these servers are a majority of the voters, and of the outgoing voters if there are any.

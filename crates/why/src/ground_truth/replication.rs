@@ -95,7 +95,7 @@ impl GroundTruth<'_> {
             }
             ReplicationFact::Altered { refused, altered } => {
                 let is_same_turn = recording.turn(altered) == recording.turn(refused);
-                ("altered", matches!(altered.what, EventKind::Tampered(_)) && is_same_turn)
+                ("altered", matches!(altered.kind, EventKind::Tampered(_)) && is_same_turn)
             }
             ReplicationFact::Reinstalled { follower, ref installs, .. } => {
                 let installs_one = |event: &&Event| {

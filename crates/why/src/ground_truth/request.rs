@@ -47,7 +47,7 @@ impl GroundTruth<'_> {
             }
             RequestFact::Answered { id, server, sent } => {
                 // The client's answer must have been caused by a copy of the reply in `sent`.
-                let accepted = recording.events.iter().rfind(|event| match event.what {
+                let accepted = recording.events.iter().rfind(|event| match event.kind {
                     EventKind::Client(_, client::Event::Answered { id: answered, .. }) => {
                         answered == id
                     }
@@ -154,7 +154,7 @@ impl GroundTruth<'_> {
 
     /// True if a committed block at this index records this outcome for the request.
     fn is_executed(&self, id: RequestId, Execution { height, outcome }: Execution) -> bool {
-        let applies = |event: &Event| match &event.what {
+        let applies = |event: &Event| match &event.kind {
             EventKind::Server(_, Fact::Applied { block, .. }) if block.height() == height => {
                 block.receipts().any(|(payment, recorded)| (payment.id, recorded) == (id, outcome))
             }
@@ -179,13 +179,13 @@ impl GroundTruth<'_> {
         let is_within = |event: &Event| (sent.id..retry.id).contains(&event.id);
         let is_unanswered = !window.iter().any(|event| verdict(event, id).is_some());
         let carries = |event: &Event, server| {
-            event.what.envelope().is_some_and(|envelope| {
+            event.kind.envelope().is_some_and(|envelope| {
                 envelope.to == Endpoint::Server(server) && request_in(&envelope.packet) == Some(id)
             })
         };
         let got_it = |server, before: &Event| {
             window.iter().any(|event| {
-                matches!(event.what, EventKind::Arrived(_))
+                matches!(event.kind, EventKind::Arrived(_))
                     && carries(event, server)
                     && event.id <= before.id
             })
@@ -198,7 +198,7 @@ impl GroundTruth<'_> {
         match why {
             AttemptFailure::Dropped { dropped, to, reason } => {
                 let is_reason =
-                    matches!(dropped.what, EventKind::Dropped(_, actual) if actual == reason);
+                    matches!(dropped.kind, EventKind::Dropped(_, actual) if actual == reason);
                 let is_lost = is_within(dropped) && carries(dropped, to) && is_unreceived(dropped);
                 ("attempt: dropped", is_unanswered && is_lost && is_reason)
             }
@@ -250,7 +250,7 @@ impl GroundTruth<'_> {
 }
 
 fn sender(event: &Event) -> Option<Endpoint> {
-    event.what.envelope().map(|envelope| envelope.from)
+    event.kind.envelope().map(|envelope| envelope.from)
 }
 
 fn request_in(packet: &Packet) -> Option<RequestId> {
@@ -262,7 +262,7 @@ fn request_in(packet: &Packet) -> Option<RequestId> {
 
 /// Returns the verdict, if this event sends a reply to the request.
 fn verdict(event: &Event, id: RequestId) -> Option<Verdict> {
-    let EventKind::Sent(Envelope { packet, .. }) = &event.what else { return None };
+    let EventKind::Sent(Envelope { packet, .. }) = &event.kind else { return None };
     match &**packet {
         Packet::Reply(reply, _) if reply.id == id => Some(reply.verdict),
         _ => None,

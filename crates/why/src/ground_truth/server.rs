@@ -41,7 +41,7 @@ impl GroundTruth<'_> {
         match *fact {
             ServerFact::Down { server, down, ended } => {
                 let is_end = |ended: &Event| {
-                    let is_how = match (&ended.what, down) {
+                    let is_how = match (&ended.kind, down) {
                         (EventKind::Crashed { .. }, Down::Crashed) => true,
                         (EventKind::Stopped(_, actual), Down::Stopped(stated)) => actual == stated,
                         _ => false,
@@ -94,7 +94,7 @@ impl GroundTruth<'_> {
                 let last_listed = committed.iter().rposition(|(_, listed)| listed.contains(server));
                 let removal = last_listed.and_then(|last| committed.get(last + 1));
                 let is_block = |event: &Event| {
-                    matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. })
+                    matches!(&event.kind, EventKind::Server(_, Fact::Mined { block, .. })
                         if Some(block.height()) == removal.map(|change| *change.0) && recording.commits.contains_key(&block.hash()))
                 };
                 let is_served =
@@ -157,7 +157,7 @@ impl GroundTruth<'_> {
             actions.any(|stamped| stamped.at == event.at && Some(&stamped.action) == action(event))
         };
         let origin = |event: &Event| self.recording.cause(event).and_then(action);
-        let was_up = ended.what.server().is_some_and(|id| self.recording.before(id, ended).is_up());
+        let was_up = ended.kind.server().is_some_and(|id| self.recording.before(id, ended).is_up());
         match culprit {
             CrashCause::User(event) => {
                 ("crashed by the user", was_up && is_cause(event) && by_hand(event))
@@ -168,14 +168,14 @@ impl GroundTruth<'_> {
             ),
             CrashCause::Repair(event) => (
                 "crashed by a repair",
-                is_cause(event) && origin(event).and_then(Action::repaired) == ended.what.server(),
+                is_cause(event) && origin(event).and_then(Action::repaired) == ended.kind.server(),
             ),
             CrashCause::Action(event, expected) => {
                 ("down after an action", is_cause(event) && action(event) == Some(expected))
             }
             CrashCause::Unknown => (
                 "went down",
-                ended.what.server().is_some_and(|id| !self.recording.after(id, ended).is_up()),
+                ended.kind.server().is_some_and(|id| !self.recording.after(id, ended).is_up()),
             ),
         }
     }
@@ -281,7 +281,7 @@ impl GroundTruth<'_> {
     fn restarted(&self, server: ServerId) -> (Option<Down>, bool) {
         let mut world = self.world.clone();
         world.act(Action::Restart { server }).expect("a server that is down can be restarted");
-        let failure = world.drain_events().into_iter().find_map(|event| match event.what {
+        let failure = world.drain_events().into_iter().find_map(|event| match event.kind {
             EventKind::Stopped(id, reason) if id == server => Some(Down::Stopped(reason)),
             _ => None,
         });

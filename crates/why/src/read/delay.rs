@@ -75,14 +75,14 @@ pub(crate) fn relay(history: &RequestHistory<'_>) -> Option<Reason> {
     let answered = history.answered().map(|event| event.id);
     let relayed =
         history.newest(answered, |kind| matches!(kind, EventKind::Server(_, Fact::Relayed(..))))?;
-    let EventKind::Server(server, Fact::Relayed(id, to)) = relayed.what else { return None };
+    let EventKind::Server(server, Fact::Relayed(id, to)) = relayed.kind else { return None };
     Some(history.context.describe(ReadFact::Relayed { id, server, to, relayed }))
 }
 
 /// Returns the last arrival at the server whose reply the client accepted, or else at any server.
 pub(crate) fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event> {
     let reply = history.accepted_reply();
-    let sender = reply.and_then(|sent| sent.what.envelope()).map(|envelope| envelope.from);
+    let sender = reply.and_then(|sent| sent.kind.envelope()).map(|envelope| envelope.from);
     let before = reply.or_else(|| history.answered()).map(|event| event.id);
     history.newest(before, |kind| match kind {
         EventKind::Arrived(envelope) => {
@@ -97,11 +97,11 @@ pub(crate) fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event
 fn handover(context: &ExplainContext<'_>, change: &Event, how: RoleChange) -> Option<Reason> {
     let (RoleChange::LaterTerm(term) | RoleChange::Candidacy(term)) = how else { return None };
     let (candidacy, to) =
-        context.before(EventId(change.id.0 + 1)).find_map(|event| match event.what {
+        context.before(EventId(change.id.0 + 1)).find_map(|event| match event.kind {
             EventKind::Server(who, Fact::BecameCandidate(its)) if its == term => Some((event, who)),
             _ => None,
         })?;
-    let EventKind::Arrived(envelope) = &context.cause(candidacy)?.what else { return None };
+    let EventKind::Arrived(envelope) = &context.cause(candidacy)?.kind else { return None };
     matches!(raft_message(envelope)?, Message::TimeoutNow(_)).then(|| {
         context.describe(ReadFact::HandedOver { from: envelope.from, to, term, candidacy })
     })

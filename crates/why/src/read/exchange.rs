@@ -156,7 +156,7 @@ fn first_requests<'a>(
     follower: ServerId,
     started: &'a Event,
 ) -> Option<Vec<ReadIndex>> {
-    let is_sync = |event: &&Event| matches!(event.what, EventKind::Persisted(..));
+    let is_sync = |event: &&Event| matches!(event.kind, EventKind::Persisted(..));
     let release = match disk_wait::starting_at(context, follower, started) {
         None => context.event(input_of(started))?,
         Some(wait) => match wait.until.filter(is_sync) {
@@ -175,7 +175,7 @@ fn first_requests<'a>(
 /// If an event sends or delivers a read-index message of this follower, returns the step and the
 /// request that it belongs to.
 fn step_of(event: &Event, follower: ServerId) -> Option<(Step, ReadIndex)> {
-    let (envelope, of_request, of_reply) = match &event.what {
+    let (envelope, of_request, of_reply) = match &event.kind {
         EventKind::Sent(envelope) => (envelope, Step::RequestSent, Step::ReplySent),
         EventKind::Arrived(envelope) => (envelope, Step::RequestArrived, Step::ReplyArrived),
         _ => return None,

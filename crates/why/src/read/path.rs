@@ -64,7 +64,7 @@ fn leg_kind(awaited: Awaited) -> LegKind {
 }
 
 fn is_final_reply(event: &Event) -> bool {
-    matches!(&event.what, EventKind::Server(_, Fact::Replied(reply)) if reply.verdict.is_final())
+    matches!(&event.kind, EventKind::Server(_, Fact::Replied(reply)) if reply.verdict.is_final())
 }
 
 /// Whether a server has the balance check now, as a read or in its queue.

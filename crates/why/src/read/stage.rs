@@ -279,7 +279,7 @@ fn in_round(context: &ExplainContext<'_>, server: &Server, round: Round) -> Loca
 
 /// Whether the trace shows that a leader has sent no message of a round, or of a later one.
 fn is_round_unsent(context: &ExplainContext<'_>, leader: ServerId, round: (Term, Round)) -> bool {
-    let newest = context.events_newest_first().find_map(|event| match &event.what {
+    let newest = context.events_newest_first().find_map(|event| match &event.kind {
         EventKind::Sent(envelope) if envelope.from == Endpoint::Server(leader) => {
             round_asked(raft_message(envelope)?)
         }

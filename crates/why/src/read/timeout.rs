@@ -34,7 +34,7 @@ pub(super) fn expiry(
         if now >= deadline && is_input(event, server) {
             return Some(EventId(event.id.0 + 1));
         }
-        let EventKind::Acted(action) = &event.what else { continue };
+        let EventKind::Acted(action) = &event.kind else { continue };
         match **action {
             Action::Pause { server: who } if who == server => is_paused = true,
             Action::Resume { server: who } if who == server => {
@@ -52,7 +52,7 @@ pub(super) fn expiry(
 
 /// Whether a server handles a message, a timer or a sync in this event.
 fn is_input(event: &Event, server: ServerId) -> bool {
-    match &event.what {
+    match &event.kind {
         EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(server),
         EventKind::Timer(whose) => *whose == Endpoint::Server(server),
         EventKind::Persisted(whose, _) => *whose == server,

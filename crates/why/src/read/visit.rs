@@ -99,7 +99,7 @@ impl<'a> Visit<'a> {
         let read = if is_held(context, arrival) {
             // It stays in the queue until the server learns of a leader or goes down.
             let next = context.trace.after(arrival.id).find(|event| {
-                goes_down(&event.what, server) || learned_leader(event, server).is_some()
+                goes_down(&event.kind, server) || learned_leader(event, server).is_some()
             });
             let Some(next) = next else { return without_read(End::Open) };
             let Some(leader) = learned_leader(next, server) else {
@@ -126,7 +126,7 @@ impl<'a> Visit<'a> {
 
 /// Returns the server that an event delivers a message to.
 pub(crate) fn receiver(event: &Event) -> Option<ServerId> {
-    let EventKind::Arrived(envelope) = &event.what else { return None };
+    let EventKind::Arrived(envelope) = &event.kind else { return None };
     match envelope.to {
         Endpoint::Server(server) => Some(server),
         Endpoint::Client(_) => None,
@@ -196,19 +196,19 @@ fn release<'a>(context: &ExplainContext<'a>, server: ServerId, change: &'a Event
     }
     let mut later = context.trace.after(change.id);
     let sync =
-        later.find(|event| matches!(event.what, EventKind::Persisted(id, _) if id == server));
+        later.find(|event| matches!(event.kind, EventKind::Persisted(id, _) if id == server));
     sync.map_or(NEVER, |sync| sync.id)
 }
 
 /// Classifies an event that aborts reads.
 fn role_change(context: &ExplainContext<'_>, server: ServerId, change: &Event) -> RoleChange {
-    match change.what {
+    match change.kind {
         EventKind::Server(_, Fact::BecamePreCandidate(_)) => RoleChange::PreVote,
         EventKind::Server(_, Fact::BecameCandidate(term)) => RoleChange::Candidacy(term),
         _ => {
             let mut same_input =
                 context.before(change.id).take_while(|event| event.id >= input_of(change));
-            let entered = same_input.find_map(|event| match event.what {
+            let entered = same_input.find_map(|event| match event.kind {
                 EventKind::Server(who, Fact::EnteredTerm(term)) if who == server => Some(term),
                 _ => None,
             });
@@ -232,7 +232,7 @@ fn has_evidence(history: &RequestHistory<'_>, server: ServerId, first: &Event) -
 fn is_held(context: &ExplainContext<'_>, arrival: &Event) -> bool {
     context
         .caused_by(arrival)
-        .any(|event| matches!(event.what, EventKind::Server(_, Fact::Held(_))))
+        .any(|event| matches!(event.kind, EventKind::Server(_, Fact::Held(_))))
 }
 
 /// Returns the leader, possibly itself, that a server learns of in an event.
@@ -255,7 +255,7 @@ fn leader_by_messages(
     // A message that had waited for the disk may come from an earlier role.
     let mut sent_at_once = same_role.filter(|event| shows_empty_queue(context, server, event));
     sent_at_once.find_map(|event| {
-        let envelope = event.what.envelope()?;
+        let envelope = event.kind.envelope()?;
         let Endpoint::Server(to) = envelope.to else { return None };
         match raft_message(envelope)? {
             Message::AppendEntries(_) => Some(server),

@@ -89,7 +89,7 @@ pub(crate) fn origin<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&
 
 /// Classifies an event that can start a campaign.
 pub(crate) fn trigger(cause: &Event) -> Option<Trigger> {
-    match &cause.what {
+    match &cause.kind {
         EventKind::Timer(_) => Some(Trigger::Timeout),
         EventKind::Acted(action) => match **action {
             Action::Nudge { server } => Some(Trigger::Nudge(server)),

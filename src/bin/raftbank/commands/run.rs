@@ -237,7 +237,7 @@ fn play_run(
         let run = Run { seal: replay.and_then(Replay::seal), ..simulation.to_run() };
         match part {
             Part::Stored(stored) => {
-                Run { name: stored.name.clone(), look: stored.look.clone(), ..run }
+                Run { name: stored.name.clone(), initial_view: stored.initial_view.clone(), ..run }
             }
             Part::Played(_) => run,
         }

@@ -143,7 +143,7 @@ fn bounds(lanes: &[Vec<u32>], records: &Records) -> BTreeMap<(usize, usize), Bou
         let mut effect = |term, other: usize, step| {
             _ = effects.entry(((term, other, step), own)).or_insert(at_us)
         };
-        match (event.what, context.detail) {
+        match (event.kind, context.detail) {
             _ if context.is_guess => continue,
             (EventKind::Timeout { term }, _) => cause(term, Step::StartsElection),
             (EventKind::Lead { term }, _) => cause(term, Step::Leads),

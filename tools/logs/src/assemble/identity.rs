@@ -127,7 +127,7 @@ fn drop_unmatched_gossip(records: &mut Records, names: &Names, given: &BTreeMap<
     let (mut unmatched, mut ignored) = (Vec::new(), Vec::new());
     for (position, _) in (0..).zip(&records.origins).filter(|(_, origin)| origin.group == 0) {
         let (event, context) = records.at(position);
-        match (event.what, context.detail) {
+        match (event.kind, context.detail) {
             (_, Some(Detail::LeaderIs { leader, .. })) => match names.target(leader) {
                 Some(_) if context.is_guess && !shows_roles => {}
                 // A server's own lines tell when it leads, and gossip may be old.

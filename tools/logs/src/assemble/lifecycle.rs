@@ -21,7 +21,7 @@ pub(super) fn refine(lane: &[u32], records: &mut Records) {
     drop_repeated_starts(lane, records);
     let is_start = |position: u32| {
         let (event, context) = records.at(position);
-        matches!(event.what, EventKind::Start { .. })
+        matches!(event.kind, EventKind::Start { .. })
             || matches!(context.detail, Some(Detail::Launch | Detail::Cluster(_)))
     };
     let processes = lane.chunk_by(|_, next| !is_start(*next));
@@ -47,9 +47,9 @@ fn drop_repeated_starts(lane: &[u32], records: &mut Records) {
     for &position in lane {
         let (&event, context) = records.at(position);
         let is_repeated = start.map(|start| records.at(start)).is_some_and(|(first, printed)| {
-            first.what == event.what && elapsed_us(printed, context) <= SECOND_US
+            first.kind == event.kind && elapsed_us(printed, context) <= SECOND_US
         });
-        match event.what {
+        match event.kind {
             _ if is_repeated => repeated_line = Some(event.line),
             EventKind::Start { .. } => {
                 start = Some(position);
@@ -62,7 +62,7 @@ fn drop_repeated_starts(lane: &[u32], records: &mut Records) {
         }
         if repeated_line == Some(event.line) {
             for dropped in role.take().into_iter().chain([position]) {
-                records.events[dropped as usize].what = EventKind::Note;
+                records.events[dropped as usize].kind = EventKind::Note;
             }
         }
     }
@@ -139,7 +139,7 @@ fn drop_failed_start(process: &[u32], records: &mut Records) {
     for position in process.iter().map(|position| *position as usize) {
         let detail = &mut records.contexts[position].detail;
         if matches!(detail, Some(Detail::Shutdown | Detail::ShutdownBegan)) {
-            records.events[position].what = EventKind::Note;
+            records.events[position].kind = EventKind::Note;
             *detail = Some(Detail::Alive);
         }
     }

@@ -188,7 +188,7 @@ fn clusters<T>(
             let (event, context) = records.at(*position);
             match context.detail {
                 Some(Detail::Cluster(id)) => _ = upcoming.insert(event.server, id),
-                _ if event.what != EventKind::Note => _ = upcoming.remove(&event.server),
+                _ if event.kind != EventKind::Note => _ = upcoming.remove(&event.server),
                 _ => early.extend(upcoming.get(&event.server).map(|id| (*position, *id))),
             }
         }
@@ -229,7 +229,7 @@ fn describe(part: &[u32], records: &Records, start: usize) -> Run {
             servers.extend(context.named(event).iter());
         }
         is_zero_based |= matches!(
-            event.what,
+            event.kind,
             EventKind::Store { index: 0, term: 1.., .. }
                 | EventKind::Apply { index: 0, value: Some(_) }
         );

@@ -13,7 +13,7 @@ use crate::read::output::Cue;
 pub(super) fn refine(lane: &[u32], records: &mut Records) {
     let round = |(offset, position): (usize, &u32)| {
         let (event, context) = records.at(*position);
-        let EventKind::Timeout { term: term @ 1.. } = event.what else { return None };
+        let EventKind::Timeout { term: term @ 1.. } = event.kind else { return None };
         (context.format == Format::HashiCorp && !shows_pre_vote(*position, records))
             .then(|| (*position as usize, term, is_pre_vote(&lane[offset..], term, records)))
     };
@@ -24,7 +24,7 @@ pub(super) fn refine(lane: &[u32], records: &mut Records) {
         || !rounds.is_empty() && records.cues.values().any(|cue| *cue == Cue::PreVote);
     for (position, term, evidence) in rounds {
         if evidence.unwrap_or(uses_pre_vote) {
-            records.events[position].what = EventKind::Note;
+            records.events[position].kind = EventKind::Note;
             records.contexts[position].detail = Some(Detail::PreCandidate { term: term - 1 });
         }
     }
@@ -39,7 +39,7 @@ fn is_pre_vote(events: &[u32], term: u32, records: &Records) -> Option<bool> {
 
         // A server that repeats the term, or is still in the one before, had not entered it. One
         // that asks for votes, wins or campaigns in another term had.
-        match event.what {
+        match event.kind {
             _ if is_candidate && shows_pre_vote(*position, records) => return Some(true),
             // A line with the same time is a copy.
             EventKind::Timeout { term: next } if next == term => {

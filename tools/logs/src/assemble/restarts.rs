@@ -36,40 +36,40 @@ pub(super) fn normalize(part: &[u32], records: &mut Records) {
 
         // `terms` holds the event that last showed each server's term. It is void after a gap, a
         // start or a crash.
-        if context.follows_gap || matches!(event.what, EventKind::Start { .. } | EventKind::Crash) {
+        if context.follows_gap || matches!(event.kind, EventKind::Start { .. } | EventKind::Crash) {
             terms[own] = None;
         }
 
         // The win takes that term. This is a guess if another election could lie between them.
-        if let (EventKind::Lead { term: 0 }, Some(source)) = (event.what, terms[own]) {
+        if let (EventKind::Lead { term: 0 }, Some(source)) = (event.kind, terms[own]) {
             let is_near = event.at_us - source.at_us < SHORTEST_ELECTION_US;
             let is_certain = is_production && context.time.is_some() && is_near;
-            context.is_guess |= !is_certain && !matches!(source.what, EventKind::Lead { .. });
-            event.what = EventKind::Lead { term: source.what.term() };
+            context.is_guess |= !is_certain && !matches!(source.kind, EventKind::Lead { .. });
+            event.kind = EventKind::Lead { term: source.kind.term() };
         }
-        match (event.what, context.own_term(event)) {
+        match (event.kind, context.own_term(event)) {
             (EventKind::Lead { .. }, 1..) if !context.is_guess => terms[own] = Some(*event),
             // The server has moved to a later, unknown term, or soon will.
             (EventKind::Follow { .. } | EventKind::Timeout { .. }, 0) => terms[own] = None,
             (_, 0) => {}
             (EventKind::Timeout { .. }, _) => terms[own] = Some(*event),
             (_, term) if !is_production => {
-                terms[own] = Some(Event { what: EventKind::Timeout { term }, ..*event })
+                terms[own] = Some(Event { kind: EventKind::Timeout { term }, ..*event })
             }
             _ => {}
         }
-        if event.what == EventKind::Note {
+        if event.kind == EventKind::Note {
             continue;
         }
         // etcd's Raft prints its first role before its initial state.
-        let (kind, format) = (event.what, context.format);
+        let (kind, format) = (event.kind, context.format);
         if let (EventKind::Start { term, .. }, Some(before)) =
             (kind, previous[own].replace(position))
             && is_production
             && format != Format::HashiCorp
-            && matches!(records.events[before].what, EventKind::Follow { term: same } | EventKind::Start { term: same, .. } if same == term)
+            && matches!(records.events[before].kind, EventKind::Follow { term: same } | EventKind::Start { term: same, .. } if same == term)
         {
-            records.events[before].what = EventKind::Note;
+            records.events[before].kind = EventKind::Note;
         }
     }
 }
@@ -83,7 +83,7 @@ fn first_term(context: &Context) -> u32 {
 /// Whether the event is a start without saved state. Only in students' formats is a term of 0
 /// enough to show that.
 fn starts_empty(event: &Event, context: &Context) -> bool {
-    match event.what {
+    match event.kind {
         EventKind::Start { term: 1, last: Some(Position { term: 1, .. }) } => {
             first_term(context) == 1
         }
@@ -113,7 +113,7 @@ pub(super) fn split(
     for offset in 0..part.len() {
         let (event, context) = at(offset);
         let named = context.named(event);
-        if !matches!(event.what, EventKind::Note | EventKind::Crash) {
+        if !matches!(event.kind, EventKind::Note | EventKind::Crash) {
             lanes[event.server.index()].push(offset as u32);
             named.iter().for_each(|server| last_named[server.index()] = Some(offset));
         }
@@ -188,7 +188,7 @@ struct ReplacementSigns {
 impl ReplacementSigns {
     fn observe(&mut self, event: &Event, context: &Context, section: &Section) {
         let server = event.server;
-        self.has_crashes |= event.what == EventKind::Crash;
+        self.has_crashes |= event.kind == EventKind::Crash;
         if starts_empty(event, context) && self.with_term.contains(server) {
             self.emptied.insert(server);
             if section.is_one_cluster {
@@ -196,7 +196,7 @@ impl ReplacementSigns {
             }
         }
         self.has_restore |=
-            starts_empty(event, context) && event.what.term() > 0 && !self.with_term.is_empty();
+            starts_empty(event, context) && event.kind.term() > 0 && !self.with_term.is_empty();
         let term = context.own_term(event);
         if term <= first_term(context) {
             return;
@@ -204,7 +204,7 @@ impl ReplacementSigns {
         self.with_term.insert(server);
         let before = std::mem::replace(&mut self.terms[server.index()], term);
         let is_role = matches!(
-            event.what,
+            event.kind,
             EventKind::Timeout { .. } | EventKind::Lead { .. } | EventKind::Follow { .. }
         );
         if context.format == Format::Prose && is_role && term < before {
@@ -248,7 +248,7 @@ impl Stragglers {
         let (mut terms, mut led) = ([0; MAX_SERVERS], [0; MAX_SERVERS]);
         let (mut latest, mut has_election) = (0_u32, false);
         let has_leaders =
-            events.map(|(event, _)| event.what).any(|kind| matches!(kind, EventKind::Lead { .. }));
+            events.map(|(event, _)| event.kind).any(|kind| matches!(kind, EventKind::Lead { .. }));
         for position in part.iter().map(|position| *position as usize) {
             let (event, context) = (&mut records.events[position], &mut records.contexts[position]);
             let (own, term) = (event.server.index(), context.own_term(event));
@@ -259,7 +259,7 @@ impl Stragglers {
             // before the test's title, or replicates before any election.
             let is_straggler = old_term > 0
                 && is_fresh
-                && match event.what {
+                && match event.kind {
                     EventKind::Start { .. } | EventKind::Crash => false,
                     EventKind::Sent(Message { content: Content::Append { .. }, .. })
                         if term == self.led[own] =>
@@ -276,7 +276,7 @@ impl Stragglers {
                 };
             if is_straggler {
                 self.terms[own] = old_term.max(term);
-                event.what = EventKind::Note;
+                event.kind = EventKind::Note;
                 context.detail = Some(Detail::Straggler);
                 self.count += 1;
                 continue;
@@ -285,11 +285,11 @@ impl Stragglers {
             // Every other event shows how far the new cluster has come.
             latest = latest.max(term);
             terms[own] = terms[own].max(term);
-            if matches!(event.what, EventKind::Lead { .. }) {
+            if matches!(event.kind, EventKind::Lead { .. }) {
                 led[own] = term;
                 has_election = true;
             }
-            if let EventKind::Sent(Message { content: Content::Append { .. }, .. }) = event.what {
+            if let EventKind::Sent(Message { content: Content::Append { .. }, .. }) = event.kind {
                 led[own] = term;
             }
         }

@@ -46,11 +46,11 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
             continue;
         }
         let is_launch = contexts[position].detail == Some(Detail::Launch);
-        let is_start = is_launch || matches!(events[position].what, EventKind::Start { .. });
+        let is_start = is_launch || matches!(events[position].kind, EventKind::Start { .. });
         stream.has_launched |= is_launch;
         match stream.current {
             // The process ended before it named itself.
-            Some(speaker) if events[position].what == EventKind::Crash => {
+            Some(speaker) if events[position].kind == EventKind::Crash => {
                 for waiting in stream.waiting.drain(..).chain([position]) {
                     events[waiting].server = speaker;
                 }
@@ -93,14 +93,14 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
             context.is_guess = true;
             // On the wrong server, these would be a second leader or a death.
             let is_telling = matches!(
-                event.what,
+                event.kind,
                 EventKind::Lead { .. } | EventKind::Start { .. } | EventKind::Crash
             ) || matches!(
                 context.detail,
                 Some(Detail::Unreachable { .. } | Detail::Launch | Detail::QuorumLost)
             );
             if is_telling && context.format.is_production() {
-                event.what = EventKind::Note;
+                event.kind = EventKind::Note;
                 context.detail = None;
             }
         }
@@ -127,7 +127,7 @@ fn match_addresses(records: &Records, names: &mut Names) {
             context.named(event).iter().filter_map(|server| names.target(server)).collect();
         self_named.extend(origin.has_speaker.then_some(event.server));
         let own = peers.entry(event.server).or_default();
-        match (event.what, context.detail) {
+        match (event.kind, context.detail) {
             // A candidate counts its own vote.
             (EventKind::Received(_), _) | (_, Some(Detail::PreVoteAnswerReceived { .. })) => {
                 continue;
@@ -250,7 +250,7 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups, shown: &DisplayNa
     for ((event, context), origin) in events.iter_mut().zip(contexts).zip(origins) {
         let new = |server: Server| numbers[usize::from(origin.group)][server.index()];
         event.server = new(event.server);
-        if let EventKind::Sent(message) | EventKind::Received(message) = &mut event.what {
+        if let EventKind::Sent(message) | EventKind::Received(message) = &mut event.kind {
             message.peer = new(message.peer);
         }
         match &mut context.detail {

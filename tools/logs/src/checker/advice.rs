@@ -99,7 +99,7 @@ fn by_property(property: Property) -> &'static str {
             "Check that voters refuse a less up-to-date log, and that entries are persisted before \
              they are acknowledged (Raft paper, §5.4)."
         }
-        Property::NothingGoesBack => {
+        Property::MonotonicTermsAndIndexes => {
             "Change commitIndex only if the new value is higher. A late AppendEntries or snapshot \
              may carry a lower one (Raft paper, figure 2)."
         }

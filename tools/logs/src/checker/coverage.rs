@@ -23,12 +23,12 @@ impl Coverage {
     /// Records the kind of line that an event represents.
     pub(super) fn observe(&mut self, event: &Event, context: &Context) {
         if let Some(Detail::LogEnd(_)) = context.detail {
-            self.has_voters_end |= matches!(event.what, EventKind::Sent(_));
-            self.has_leaders_end |= matches!(event.what, EventKind::Lead { .. });
+            self.has_voters_end |= matches!(event.kind, EventKind::Sent(_));
+            self.has_leaders_end |= matches!(event.kind, EventKind::Lead { .. });
         }
         // A line meets a need only if it has the fields that the check uses, such as a term.
         let names_leader = matches!(context.detail, Some(Detail::LeaderIs { term: 1.., .. }));
-        let need = match event.what {
+        let need = match event.kind {
             EventKind::Lead { term: 1.. } => Need::Lead,
             EventKind::Note if names_leader => Need::Lead,
             EventKind::Follow { term: 1.. } => Need::Term,

@@ -396,7 +396,7 @@ impl Checkers {
 /// disk. Such messages are numbered.
 fn is_inferred(event: &Event, context: &Context) -> bool {
     context.format == Format::Own
-        && matches!(event.what, EventKind::Sent(message) if message.id > 0)
+        && matches!(event.kind, EventKind::Sent(message) if message.id > 0)
 }
 
 /// Returns two servers with the lower number first, so that equal pairs compare equal.

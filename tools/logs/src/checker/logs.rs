@@ -82,7 +82,7 @@ impl Checkers {
         }
         let name = self.name(event.server);
         let verb =
-            if matches!(event.what, EventKind::Truncate { .. }) { "dropped" } else { "replaced" };
+            if matches!(event.kind, EventKind::Truncate { .. }) { "dropped" } else { "replaced" };
         let index = self.printed(index);
         let text = format!("{name} led term {}, and {verb} entry {index} of its log.", led.value);
         let finding = finding(event, Property::LeaderKeeps, text, &[led.line, before.line]);
@@ -103,10 +103,10 @@ impl Checkers {
     /// the server may have stepped down silently before it changed its log.
     pub(super) fn resolve_suspicion(&mut self, event: &Event) {
         let replica = self.replica(event.server);
-        let has_term = !matches!(event.what, EventKind::Store { .. }) && event.what.term() > 0;
+        let has_term = !matches!(event.kind, EventKind::Store { .. }) && event.kind.term() > 0;
         if has_term
             && let Some(finding) = replica.suspicion.take()
-            && event.what.term() <= replica.term.value
+            && event.kind.term() <= replica.term.value
         {
             self.report(finding, Basis::WholeLog);
         }

@@ -166,7 +166,7 @@ impl Checkers {
         let server = event.server;
         // A server may print a commit before it prints the entries that it covers.
         if !matches!(
-            event.what,
+            event.kind,
             EventKind::Store { .. } | EventKind::Truncate { .. } | EventKind::Snapshot { .. }
         ) {
             self.resolve_claim(server);
@@ -175,13 +175,13 @@ impl Checkers {
         self.coverage.observe(event, context);
 
         // A server that reappears after a crash or a gap is taken to have restarted.
-        let is_back = self.replica(server).role == Role::Down && event.what.term() > 0;
-        if (context.follows_gap || is_back) && !matches!(event.what, EventKind::Start { .. }) {
+        let is_back = self.replica(server).role == Role::Down && event.kind.term() > 0;
+        if (context.follows_gap || is_back) && !matches!(event.kind, EventKind::Start { .. }) {
             // The term and the log of that restart are unknown.
             self.started(event, 0, None);
         }
         let next_term = self.run.prescan.next_terms[position];
-        match event.what {
+        match event.kind {
             EventKind::Sent(message) => self.sent(event, context, message),
             EventKind::Received(Message { peer, content: Content::Grant { term }, .. }) => {
                 self.voted(event, context, peer, server, term);
@@ -331,7 +331,7 @@ impl Checkers {
 /// Shifts an event's indexes to start at 1. In messages, 0 also means "no index" and is left as it
 /// is.
 fn shifted(mut event: Event, shift: u64) -> Event {
-    match &mut event.what {
+    match &mut event.kind {
         EventKind::Store { index, .. }
         | EventKind::Truncate { from: index }
         | EventKind::Snapshot { index, .. }

@@ -69,7 +69,7 @@ impl Prescan {
             }
             prescan.contacts[server.index()].extend(context.named(event).iter());
             gaps.observe(event, context);
-            match event.what {
+            match event.kind {
                 EventKind::Follow { term: 1.. } => prescan.prints_followers = true,
                 EventKind::Lead { term } => _ = led.insert((server, term)),
                 EventKind::Store { term: term @ 1.., .. } => _ = stored.insert((server, term)),
@@ -126,7 +126,7 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
         let next = &mut next[event.server.index()];
         all[position] = *next;
         let own_term = context.own_term(event);
-        match event.what {
+        match event.kind {
             // An entry's term may be older than its server's, and so may a vote that waited for
             // the disk.
             EventKind::Store { term, .. }
@@ -147,7 +147,7 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
             }
             _ => *next = NextTerm { term: own_term, is_entered: false, stored: None },
         }
-        next.stored = match event.what {
+        next.stored = match event.kind {
             EventKind::Store { index, term, .. } => Some(Position { term, index }),
             _ => None,
         };
@@ -195,7 +195,7 @@ impl GapDetector {
         }
         // A last entry that differs from the stored one was written without a line. A vote request
         // that gives the current term for it is a common bug instead.
-        let stated = match event.what {
+        let stated = match event.kind {
             EventKind::Start { last, .. } => last,
             EventKind::Sent(Message { content: Content::Vote { term, last }, .. }) => {
                 last.filter(|last| last.term < term)
@@ -208,7 +208,7 @@ impl GapDetector {
 
         // The other signs of a gap are a skipped index, and a server that acts after its crash
         // without a start.
-        match event.what {
+        match event.kind {
             EventKind::Start { last, .. } => {
                 self.has_unstored |= own.has_unstored();
                 *own = Progress { stored: last.map(|last| last.index), ..Progress::default() };

@@ -56,7 +56,7 @@ impl Checkers {
         if term >= before.value || context.format.is_production() {
             replica.term = Logged { value: term, line: event.line };
         }
-        self.check(Property::NothingGoesBack);
+        self.check(Property::MonotonicTermsAndIndexes);
         if term >= before.value || is_killed_instance {
             return;
         }
@@ -71,7 +71,10 @@ impl Checkers {
         };
         let name = self.name(event.server);
         let text = format!("{name}'s term went back from {} to {term}.", before.value);
-        self.report(finding(event, Property::NothingGoesBack, text, &[before.line]), basis);
+        self.report(
+            finding(event, Property::MonotonicTermsAndIndexes, text, &[before.line]),
+            basis,
+        );
     }
 
     /// Records a commit index or an applied index, and checks that it does not decrease.
@@ -101,7 +104,7 @@ impl Checkers {
         if is_apply {
             self.resolve_regression(event.server);
         }
-        self.check(Property::NothingGoesBack);
+        self.check(Property::MonotonicTermsAndIndexes);
         if index >= before.value {
             return;
         }
@@ -116,7 +119,7 @@ impl Checkers {
         } else {
             format!("{name}'s commit index went back from {from} to {to}.")
         };
-        let finding = finding(event, Property::NothingGoesBack, text, &[before.line]);
+        let finding = finding(event, Property::MonotonicTermsAndIndexes, text, &[before.line]);
         let is_inexact = matches!(context.format, Format::Prose | Format::EtcdTrace)
             || context.format.is_production()
             || self.run.prescan.with_missing_applies.contains(event.server);

@@ -153,7 +153,7 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
     // The leader's own stop or step-down counts if it came before its successor's win.
     if let Some(end) = leadership.end.filter(|end| period.is_before_next(end.event)) {
         // A leader does not campaign, so it must have stepped down before such a line.
-        let is_late = matches!(cx.log.events[end.event].what, EventKind::Timeout { .. })
+        let is_late = matches!(cx.log.events[end.event].kind, EventKind::Timeout { .. })
             || matches!(cx.detail(end.event), Some(Detail::PreCandidate { .. }));
         let text = match end.kind {
             _ if is_late => format!("{name} no longer led."),

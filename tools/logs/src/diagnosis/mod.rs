@@ -204,7 +204,7 @@ impl CauseKind {
 /// Diagnoses every run of a log, and returns the errors that this leaves unexplained.
 pub(crate) fn of_runs(report: &Report) -> (Vec<Diagnosis>, Vec<UnexplainedError>) {
     let log = &report.log;
-    let has_victories = log.events.iter().any(|event| matches!(event.what, EventKind::Lead { .. }));
+    let has_victories = log.events.iter().any(|event| matches!(event.kind, EventKind::Lead { .. }));
     let runs = log.run_details();
     let (mut diagnoses, headlines): (Vec<_>, Vec<_>) =
         runs.iter().map(|run| diagnose(log, run, has_victories)).unzip();

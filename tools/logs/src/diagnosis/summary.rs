@@ -178,7 +178,7 @@ pub(super) fn proves_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
     let last_speaker = cx.log.events[cx.last_event()].server;
     let mut own =
         cx.run.events.clone().rev().filter(|event| cx.log.events[*event].server == last_speaker);
-    let is_follower = own.find_map(|event| match (cx.log.events[event].what, cx.detail(event)) {
+    let is_follower = own.find_map(|event| match (cx.log.events[event].kind, cx.detail(event)) {
         (EventKind::Follow { .. }, _) => Some(true),
         (EventKind::Timeout { .. } | EventKind::Lead { .. } | EventKind::Crash, _) => Some(false),
         (_, Some(Detail::PreCandidate { .. })) => Some(false),
@@ -211,7 +211,7 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         let last_lines = leaderless.map(|leaderless| leaderless.range.events[1]);
         // etcd names that leader only in its next line. A leader that has just stepped down may
         // likewise be about to hear of its successor.
-        let is_cut_short = |event: usize| match cx.log.events[event].what {
+        let is_cut_short = |event: usize| match cx.log.events[event].kind {
             EventKind::Follow { .. } => cx.history.format == Format::Etcd,
             _ => cx.detail(event) == Some(Detail::QuorumLost),
         };

@@ -80,7 +80,7 @@ impl RunContext<'_> {
         // that joins may name that leader much later.
         let first = first?;
         let starts = self.history.members.iter().filter_map(|member| member.lives.first()?.start);
-        let is_empty = |start: usize| match self.log.events[start].what {
+        let is_empty = |start: usize| match self.log.events[start].kind {
             EventKind::Start { last: Some(last), .. } => last.index == 0,
             _ => false,
         };

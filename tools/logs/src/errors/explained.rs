@@ -91,7 +91,7 @@ impl<'a> Explained<'a> {
         let steps =
             diagnosis.account.iter().filter_map(|step| Some(&log.events[*step.events.first()?]));
         let stops =
-            steps.filter(|event| matches!(event.what, EventKind::Crash | EventKind::Start { .. }));
+            steps.filter(|event| matches!(event.kind, EventKind::Crash | EventKind::Start { .. }));
         let mut blamed: Servers = stops.map(|event| event.server).collect();
         let statements = diagnosis.causes.iter().flat_map(|cause| &cause.shown);
         for &cited in statements.flat_map(|statement| &statement.events) {

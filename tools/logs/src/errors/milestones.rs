@@ -16,7 +16,7 @@ impl Milestones {
         let mut lines = BTreeSet::new();
         let mut speakers = vec![Servers::default(); log.files.len()];
         for (event, context) in log.events.iter().zip(&log.contexts) {
-            lines.extend(is_milestone(event.what, context.detail).then_some(event.line));
+            lines.extend(is_milestone(event.kind, context.detail).then_some(event.line));
             let file = log.files.partition_point(|file| file.lines.end <= event.line);
             speakers[file].insert(event.server);
         }

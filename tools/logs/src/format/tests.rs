@@ -24,7 +24,7 @@ pub(super) fn seeded() -> ProptestConfig {
 
 /// Describes the events briefly, with `?` after a guess.
 pub(super) fn summary(log: &Log) -> String {
-    let describe = |event: &Event| match event.what {
+    let describe = |event: &Event| match event.kind {
         EventKind::Sent(message) => format!("-> {} {:?}", log.name(message.peer), message.content),
         EventKind::Received(message) => {
             format!("<- {} {:?}", log.name(message.peer), message.content)
@@ -56,7 +56,7 @@ pub(super) fn summary(log: &Log) -> String {
 fn only_event(line: &str) -> EventKind {
     let log = read(line);
     let [event] = log.events[..] else { panic!("{line}: {}", summary(&log)) };
-    event.what
+    event.kind
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn a_pattern_maps_a_line_to_an_event() {
     }
     let log = read_with(&["APPLY={time}: {server} #{index} {value}"], "25ms: a #2 Set k 1");
     let kind = EventKind::Apply { index: 2, value: Some(Value::of("Set k 1")) };
-    assert_eq!((log.events[0].at_us, log.events[0].what), (25_000, kind));
+    assert_eq!((log.events[0].at_us, log.events[0].kind), (25_000, kind));
 }
 
 #[test]

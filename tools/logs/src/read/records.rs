@@ -106,7 +106,7 @@ impl Records {
     /// Whether any event is more than a note. If none is, the leaders that Consul's agents announce
     /// are the best evidence there is.
     pub(crate) fn shows_roles(&self) -> bool {
-        self.events.iter().any(|event| event.what != EventKind::Note)
+        self.events.iter().any(|event| event.kind != EventKind::Note)
     }
 
     /// Returns the supported products whose loggers were recognised.
@@ -127,7 +127,7 @@ impl Records {
     ) {
         let position = self.count_before(line);
         self.events
-            .insert(position, Event { at_us: 0, line, server: Server(0), what: EventKind::Note });
+            .insert(position, Event { at_us: 0, line, server: Server(0), kind: EventKind::Note });
         let (is_guess, follows_gap, message, failure) = Default::default();
         let context =
             Context { format, detail, time: Some(time), is_guess, follows_gap, message, failure };
@@ -175,7 +175,7 @@ impl Records {
         for position in positions {
             let event = &mut self.events[*position];
             event.server = Server(0);
-            event.what = EventKind::Note;
+            event.kind = EventKind::Note;
             self.contexts[*position].detail = None;
             self.limits.add(Limit::Servers, event.line);
         }
@@ -344,7 +344,7 @@ impl Records {
                 }
             }
             let server = speaker.unwrap_or(Server(0));
-            self.events.push(Event { at_us: 0, line: number, server, what: kind });
+            self.events.push(Event { at_us: 0, line: number, server, kind: kind });
             let follows_gap = false;
             let is_failure = matches!(detail, Some(Detail::Unreachable { .. }));
             let failure = if is_failure { Failure::of(line) } else { None };

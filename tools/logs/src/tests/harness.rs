@@ -33,7 +33,7 @@ fn faults_and_clients_are_read_and_notes_are_not() {
         Some(Detail::LinkMended { to: n1 }),
     ];
     assert_eq!(details, expected);
-    assert!(log.events.iter().all(|event| event.what == EventKind::Note));
+    assert!(log.events.iter().all(|event| event.kind == EventKind::Note));
     assert_eq!((log.servers.len(), log.fault_count), (2, 0));
 }
 

@@ -55,7 +55,7 @@ pub(super) fn at(replay: &Replay, log: &Log, end: usize, at_us: u64) -> Vec<Mess
 }
 
 fn sent(log: &Log, position: usize) -> Option<(Server, MessageKind)> {
-    let message = match (log.events[position].what, log.contexts()[position].detail) {
+    let message = match (log.events[position].kind, log.contexts()[position].detail) {
         (_, Some(Detail::Straggler)) => return None,
         (EventKind::Sent(message), _) => message,
         (_, Some(Detail::PreVoteRequest { to })) => return Some((to, MessageKind::VoteRequest)),
@@ -77,7 +77,7 @@ fn sent(log: &Log, position: usize) -> Option<(Server, MessageKind)> {
 /// Whether the event shows that `receiver` has heard from `sender`.
 fn mentions(log: &Log, position: usize, receiver: Server, sender: Server) -> bool {
     let event = &log.events[position];
-    let peer = match (event.what, log.contexts()[position].detail) {
+    let peer = match (event.kind, log.contexts()[position].detail) {
         _ if event.server != receiver => None,
         // A win implies that the votes have arrived, whoever sent them.
         (EventKind::Lead { .. }, _) => Some(sender),

@@ -97,9 +97,9 @@ fn lay_out(moment: &Moment, pane: Pane) -> ClusterDiagram {
         // `LinkState::Own` is a link with its own delay or loss, which is how a degraded one is
         // drawn.
         let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, LinkState::Own)));
-        diagram.links.extend(faulty.map(|(peer, way)| LinkMark {
+        diagram.links.extend(faulty.map(|(peer, direction)| LinkMark {
             ends: (position, place_of(*peer)),
-            ways: [way, LinkState::Open],
+            directions: [direction, LinkState::Open],
             is_selected: false,
         }));
     }

@@ -50,7 +50,7 @@ impl Harness {
             let event = &log.events[position];
             // Remember the line that sent each numbered message, since a loss names only the
             // number. An id of 0 means that the log gives none.
-            if let EventKind::Sent(message) = event.what
+            if let EventKind::Sent(message) = event.kind
                 && message.id > 0
             {
                 sent.push((message.id, event.line));

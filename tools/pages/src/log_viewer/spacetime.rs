@@ -152,7 +152,7 @@ impl LoadedLog {
                 role_span(&stretches[position], to)
             };
             let role_spans = (first.saturating_sub(1)..last).filter_map(span_at).collect();
-            Lane { name: self.label(server).to_owned(), spells: role_spans, ..Lane::default() }
+            Lane { name: self.label(server).to_owned(), role_spans: role_spans, ..Lane::default() }
         });
         lanes.collect()
     }
@@ -175,13 +175,13 @@ impl LoadedLog {
             let event = &self.log().events[self.event_of(*line)];
             mark(*line, MarkKind::Proof, self.event_label(event)?)
         });
-        proof_marks.chain(mark(violating_line, MarkKind::BrokenPromise, label)).collect()
+        proof_marks.chain(mark(violating_line, MarkKind::Violation, label)).collect()
     }
 
     /// Returns a short label for an event, or `None` if the diagram already shows it.
     fn event_label(&self, event: &Event) -> Option<String> {
         let name = |server| self.label(server);
-        let action = match event.what {
+        let action = match event.kind {
             EventKind::Sent(message) => match message.content {
                 Content::Grant { .. } => format!("votes for {}", name(message.peer)),
                 Content::Vote { .. } => "votes for itself".to_owned(),

@@ -1,7 +1,7 @@
 //! The log viewer's timeline: leader periods, commits, crashes and violations of one run, with
 //! seeking and playback.
 //!
-//! In a `Track`, `begin` and `scale` are the times at the left and right edges, `reigns` are the
+//! In a `Track`, `begin` and `scale` are the times at the left and right edges, `leader_spans` are the
 //! leaders' bars, and `signs` mark crashes and violations.
 
 use super::{LoadedLog, cite};
@@ -33,8 +33,8 @@ const PLAYBACK_MS: u64 = 60_000;
 impl LoadedLog {
     /// Returns the timeline with its playhead at the current time.
     pub fn timeline(&self) -> Track {
-        let says = format!("{} of {}", self.printed(self.now), self.printed(self.timeline.scale));
-        Track { head: self.part(self.now.0), says, ..self.timeline.clone() }
+        let text = format!("{} of {}", self.printed(self.now), self.printed(self.timeline.scale));
+        Track { head: self.part(self.now.0), text, ..self.timeline.clone() }
     }
 
     /// Returns the current time as the latest line's server printed it, and its unit or time zone.
@@ -133,7 +133,7 @@ impl LoadedLog {
         let crashes = crashes.into_iter().map(|at| (at, TrackMarker::Crash));
         let point = |finding: &Finding| logs::Point { at_us: finding.at_us, line: finding.line };
         let violations = parts(&mut report.findings.iter().map(point));
-        let violations = violations.into_iter().map(|at| (at, TrackMarker::BrokenPromise));
+        let violations = violations.into_iter().map(|at| (at, TrackMarker::Violation));
 
         // An outage is a period without a leader that is long enough to see.
         let periods = &self.analysis.diagnoses[self.run].periods;
@@ -160,7 +160,7 @@ impl LoadedLog {
 
         let timeline = Track {
             leaderless: outages.iter().map(|(from, until, _)| (*from, *until)).collect(),
-            reigns: in_rows(&merge_short_bars(self.leader_bars(&is_own))),
+            leader_spans: in_rows(&merge_short_bars(self.leader_bars(&is_own))),
             commits: parts(&mut report.diagram.commits.iter().copied()),
             signs: crashes.chain(violations).collect(),
             end: 1.0,

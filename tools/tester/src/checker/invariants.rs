@@ -26,7 +26,7 @@ impl Record {
         }
         let Examined { finding, mut checked } = self.examine(Source::Inferred);
         // Inferred terms and commit indexes rise by construction.
-        checked.remove(&Property::Raft(logs::Property::NothingGoesBack));
+        checked.remove(&Property::Raft(logs::Property::MonotonicTermsAndIndexes));
         checked.extend(&self.inference.checked);
         let findings = finding.into_iter().chain(self.inference.finding.clone());
         Examined { finding: findings.min_by_key(|finding| finding.proof.last().copied()), checked }

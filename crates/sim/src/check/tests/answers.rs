@@ -12,15 +12,11 @@ fn a_reply_that_contradicts_the_chain_violates_acknowledged_stays() {
     let refusal = Refusal::InsufficientFunds { balance: 0 };
     let chain = [paid(1, 1, 2, 10)];
     for (seq, verdict, expected) in [
-        (1, Verdict::Committed { height: Index(2) }, &[ExactlyOnce, AcknowledgedStays][..]),
-        (2, Verdict::Committed { height }, &[ExactlyOnce, AcknowledgedStays]),
-        (1, Verdict::Refused { height, refusal }, &[AcknowledgedStays, Linearizability]),
-        (3, Verdict::Balance { committed: 91, pending: 90, height }, &[AcknowledgedStays]),
-        (
-            3,
-            Verdict::Balance { committed: 90, pending: 90, height: Index(2) },
-            &[AcknowledgedStays],
-        ),
+        (1, Verdict::Committed { height: Index(2) }, &[ExactlyOnce, DurableReplies][..]),
+        (2, Verdict::Committed { height }, &[ExactlyOnce, DurableReplies]),
+        (1, Verdict::Refused { height, refusal }, &[DurableReplies, Linearizability]),
+        (3, Verdict::Balance { committed: 91, pending: 90, height }, &[DurableReplies]),
+        (3, Verdict::Balance { committed: 90, pending: 90, height: Index(2) }, &[DurableReplies]),
     ] {
         let (mut trace, _) = TestTrace::after_first_block(&chain, [90, 110, 100]);
         trace.answered(1, seq, verdict).assert_violates(expected);
@@ -41,7 +37,7 @@ fn a_reply_must_answer_what_was_asked() {
         };
         trace.answered(1, 1, verdict);
         let mut violations = trace.checkers.violations();
-        violations.find(|found| found.property == AcknowledgedStays).map(|found| found.what.clone())
+        violations.find(|found| found.property == DurableReplies).map(|found| found.text.clone())
     };
     for (asked, verdict, expected) in [
         (
@@ -68,7 +64,7 @@ fn a_reply_must_answer_what_was_asked() {
 
 #[test]
 fn a_balance_at_genesis_is_checked() {
-    for (balance, expected) in [(100, &[][..]), (99, &[AcknowledgedStays, Linearizability])] {
+    for (balance, expected) in [(100, &[][..]), (99, &[DurableReplies, Linearizability])] {
         let mut trace = TestTrace::new();
         let verdict = Verdict::Balance { committed: balance, pending: balance, height: Index(0) };
         trace.asks_balance(1, 1).answered(1, 1, verdict).assert_violates(expected);
@@ -83,7 +79,7 @@ fn replacing_an_acknowledged_block_violates_acknowledged_stays() {
     trace.answered(1, 1, Verdict::Committed { height: Index(1) });
     trace.assert_violates(&[StateMachineSafety]);
     trace.appends(3, &[&other]).applies(3, &other, OPENING);
-    trace.assert_violates(&[StateMachineSafety, AcknowledgedStays]);
+    trace.assert_violates(&[StateMachineSafety, DurableReplies]);
 }
 
 /// A reply about a kept block is checked even if the client has acknowledged the request.
@@ -93,7 +89,7 @@ fn a_reply_to_an_acknowledged_request_is_still_checked() {
     let later = [(Transaction { lowest_unanswered: 2, ..transaction }, outcome)];
     let (mut trace, _) = TestTrace::after_first_block(&later, [90, 110, 100]);
     trace.answered(1, 1, Verdict::Committed { height: Index(1) });
-    trace.assert_violates(&[ExactlyOnce, AcknowledgedStays]);
+    trace.assert_violates(&[ExactlyOnce, DurableReplies]);
 }
 
 #[test]
@@ -137,10 +133,10 @@ fn a_lost_payment_violates_linearizability_once_a_client_misses_it() {
     for _ in 0..300 {
         trace.asks_balance(3, 1).answered(3, 1, read);
     }
-    trace.assert_violates(&[ExactlyOnce, AcknowledgedStays]);
+    trace.assert_violates(&[ExactlyOnce, DurableReplies]);
     assert!(!trace.checkers.is_undecided(Linearizability));
     trace.asks_balance(2, 1).answered(2, 1, read);
-    trace.assert_violates(&[ExactlyOnce, AcknowledgedStays, Linearizability]);
+    trace.assert_violates(&[ExactlyOnce, DurableReplies, Linearizability]);
 }
 
 /// No subset of even payments explains an odd balance, but there are too many subsets to try.
@@ -150,7 +146,7 @@ fn a_search_that_reaches_its_limit_accuses_nobody() {
     let payments: Vec<_> = (1..=40).map(|seq| paid(1, seq, 2, 2)).collect();
     let read = Verdict::Balance { committed: 101, pending: 101, height: Index(0) };
     trace.asked(&payments).asks_balance(2, 1).answered(2, 1, read);
-    trace.assert_violates(&[AcknowledgedStays]);
+    trace.assert_violates(&[DurableReplies]);
     assert!(trace.checkers.is_undecided(Linearizability));
 }
 
@@ -159,8 +155,7 @@ fn a_stale_balance_violates_linearizability() {
     let (mut trace, _) = TestTrace::after_first_block(&[paid(1, 1, 2, 10)], [90, 110, 100]);
     trace.answered(1, 1, Verdict::Committed { height: Index(1) }).asks_balance(2, 2);
     let stale = Verdict::Balance { committed: 100, pending: 100, height: Index(1) };
-    let message =
-        trace.answered(2, 2, stale).assert_violates(&[AcknowledgedStays, Linearizability]);
+    let message = trace.answered(2, 2, stale).assert_violates(&[DurableReplies, Linearizability]);
     assert!(message.ends_with("where Bob held 110"), "{message}");
 }
 
@@ -194,7 +189,7 @@ fn a_commit_order_against_real_time_is_invisible_to_clients() {
     trace.asked(&[one]).appends(1, &[&first, &second]);
     trace.answered(1, 1, Verdict::Committed { height: Index(2) }).asked(&[other]);
     trace.commits(1, 2);
-    trace.assert_violates(&[ExactlyOnce, AcknowledgedStays]);
+    trace.assert_violates(&[ExactlyOnce, DurableReplies]);
 }
 
 #[test]
@@ -241,13 +236,13 @@ fn only_invalid_requests_may_be_rejected_as_invalid() {
 fn only_used_sequence_numbers_may_be_rejected_as_stale() {
     let verdict = Verdict::Stale { lowest_accepted: 2 };
     let (transaction, outcome) = paid(1, 2, 2, 10);
-    for (lowest_unanswered, expected) in [(2, &[][..]), (1, &[AcknowledgedStays])] {
+    for (lowest_unanswered, expected) in [(2, &[][..]), (1, &[DurableReplies])] {
         let receipts = [(Transaction { lowest_unanswered, ..transaction }, outcome)];
         let (mut trace, _) = TestTrace::after_first_block(&receipts, [90, 110, 100]);
         trace.answered(1, 1, verdict).assert_violates(expected);
     }
     // The sequence number is in the chain, for a different transfer or for this one.
-    for (amount, expected) in [(7, &[][..]), (10, &[AcknowledgedStays])] {
+    for (amount, expected) in [(7, &[][..]), (10, &[DurableReplies])] {
         let (mut trace, _) = TestTrace::after_first_block(&[paid(1, 1, 2, 10)], [90, 110, 100]);
         trace.answered(1, 1, Verdict::Committed { height: Index(1) });
         trace.asked(&[paid(1, 1, 2, amount)]).answered(1, 1, verdict).assert_violates(expected);
@@ -258,7 +253,7 @@ fn only_used_sequence_numbers_may_be_rejected_as_stale() {
 /// effect at that index.
 #[test]
 fn a_transfer_below_an_earlier_reply_contradicts_the_commit_order() {
-    for (height, expected) in [(1, &[][..]), (2, &[AcknowledgedStays])] {
+    for (height, expected) in [(1, &[][..]), (2, &[DurableReplies])] {
         let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
         let later = [paid(1, 1, 2, 10)];
         let second = block(&first, 1, &later);

@@ -164,7 +164,7 @@ fn a_snapshot_may_be_lost_until_it_is_on_the_disk() {
             trace.writes(1, &[DiskRecord::Snapshot { height, term: Term(1), hash }]);
         }
         trace.crashes(1).recovers(1, 1, &[&first]);
-        trace.assert_violates(if durable { &[NothingGoesBack] } else { &[] });
+        trace.assert_violates(if durable { &[MonotonicTermsAndIndexes] } else { &[] });
     }
 }
 

@@ -85,7 +85,7 @@ fn an_acknowledgement_in_a_snapshots_block_survives_the_next_commit() {
     trace.leads(1, 2).appends(1, &[&third]).persists(1, &[&third]).commits(1, 3).assert_clean();
     let other = block(&first, 1, &[]);
     trace.appends(2, &[&first, &other]).applies(2, &other, OPENING);
-    trace.assert_violates(&[StateMachineSafety, AcknowledgedStays]);
+    trace.assert_violates(&[StateMachineSafety, DurableReplies]);
 }
 
 /// A snapshot from an earlier run is trusted, except for its total of money.
@@ -103,7 +103,7 @@ fn a_snapshot_with_money_from_nowhere_violates_conservation() {
     // The block's state root is that of the original ledger, so that mismatch is detected too.
     trace.assert_violates(&[ValidChain, Conservation, TrueSnapshot]);
     let found = trace.checkers.violations().find(|found| found.property == Conservation);
-    let message = found.map(|found| found.what.as_str());
+    let message = found.map(|found| found.text.as_str());
     assert_eq!(message, Some("the balances total 301 at block 2, not 300"));
 }
 

@@ -42,7 +42,7 @@ fn a_replaced_leader_could_answer_only_if_a_quorum_is_still_in_its_term() {
     trace.appends(2, &[&third]).persists(2, &[&third]).appends(3, &[&third]).persists(3, &[&third]);
     trace.commits(2, 3).crashes(3).assert_clean();
     trace.recovers(3, 1, &[&first, &second, &third]);
-    trace.assert_violates(&[NothingGoesBack, NoPhantoms]);
+    trace.assert_violates(&[MonotonicTermsAndIndexes, NoPhantoms]);
 }
 
 #[test]

@@ -29,10 +29,10 @@ fn two_votes_of_one_term_violate_one_vote() {
 fn a_decreasing_term_is_a_violation() {
     let mut trace = TestTrace::new();
     trace.votes(1, 3, 2).recovers(1, 2, &[]);
-    let message = trace.assert_violates(&[NothingGoesBack]);
+    let message = trace.assert_violates(&[MonotonicTermsAndIndexes]);
     assert_eq!(message, "S1 recovers in term 2, after it sent a vote in term 3");
     let mut trace = TestTrace::new();
-    trace.follows(1, 4).follows(1, 3).assert_violates(&[NothingGoesBack]);
+    trace.follows(1, 4).follows(1, 3).assert_violates(&[MonotonicTermsAndIndexes]);
 }
 
 #[test]
@@ -41,7 +41,8 @@ fn a_decreasing_commit_index_is_a_violation() {
     let first = block(&trace.genesis, 1, &[]);
     let second = block(&first, 1, &[]);
     trace.leads(1, 1).appends(1, &[&first, &second]).commits(1, 2).commits(1, 2).assert_clean();
-    let message = trace.commits(1, 1).assert_violates(&[StateMachineSafety, NothingGoesBack]);
+    let message =
+        trace.commits(1, 1).assert_violates(&[StateMachineSafety, MonotonicTermsAndIndexes]);
     assert_eq!(message, "the commit index of S1 decreased from 2 to 1");
 }
 
@@ -58,7 +59,7 @@ fn a_changed_vote_or_lower_term_on_disk_is_a_violation() {
         (state(Term(3), Some(3)), &[]),
         (state(term, Some(3)), &[OneVote]),
         (state(term, None), &[OneVote]),
-        (state(earlier, None), &[NothingGoesBack]),
+        (state(earlier, None), &[MonotonicTermsAndIndexes]),
     ] {
         let mut trace = TestTrace::new();
         trace.recovers(1, 0, &[]).writes(1, &[state(term, None), state(term, Some(2)), second]);
@@ -73,7 +74,7 @@ fn a_restart_must_recover_the_stored_term_and_vote() {
         (2, Some(3), &[][..]),
         (2, None, &[OneVote]),
         (2, Some(1), &[OneVote]),
-        (1, None, &[NothingGoesBack]),
+        (1, None, &[MonotonicTermsAndIndexes]),
     ] {
         let mut trace = TestTrace::new();
         trace.recovers(1, 0, &[]);

@@ -20,7 +20,7 @@ fn a_snapshot_can_replace_the_chain_before_it() {
     trace.crashes(2).recovers_from(2, 1, &of_first, &[&second]);
     trace.commits(2, 2).applies(2, &second, [90, 110, 100]).leads(2, 2).assert_clean();
     // Without its snapshot, the server would start from an empty log.
-    trace.crashes(2).recovers(2, 2, &[]).assert_violates(&[NothingGoesBack, Durability]);
+    trace.crashes(2).recovers(2, 2, &[]).assert_violates(&[MonotonicTermsAndIndexes, Durability]);
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_decreasing_snapshot_index_is_a_violation() {
     }
     trace.assert_clean();
     trace.follows(1, 2).fact(1, Fact::SnapshotTaken(checkpoint(&first, &[])));
-    let message = trace.assert_violates(&[NothingGoesBack, OrderedHeights]);
+    let message = trace.assert_violates(&[MonotonicTermsAndIndexes, OrderedHeights]);
     assert_eq!(message, "the snapshot of S1 goes back from index 2 to 1");
 }
 

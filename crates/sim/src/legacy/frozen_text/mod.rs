@@ -29,7 +29,7 @@ use std::io::Write;
 /// Appends an event's line: its id, its cause's id or 0, its time and its description.
 pub(crate) fn write_event(out: &mut Vec<u8>, event: &Event) {
     let cause = event.cause.map_or(0, |cause| cause.0);
-    put(out, "{} {} {} {}\n", &[&event.id.0, &cause, &event.at, &event.what]);
+    put(out, "{} {} {} {}\n", &[&event.id.0, &cause, &event.at, &event.kind]);
 }
 
 /// A value with a frozen text.

@@ -71,7 +71,7 @@ struct Tail {
 impl DroppedBlocks {
     /// Records an event of this turn. `world` is the state after the turn.
     pub fn observe(&mut self, turn: u64, event: &Event, world: &World) {
-        if let EventKind::Server(server, Fact::Applied { block, .. }) = &event.what {
+        if let EventKind::Server(server, Fact::Applied { block, .. }) = &event.kind {
             // A server may report a commit before it reports the blocks that it removed for it. So
             // a block leaves the tail only when it is applied.
             let applied = block.height();
@@ -83,7 +83,7 @@ impl DroppedBlocks {
         // lost.
         let committed = &self.committed;
         let mut sink = Sink { kept: &mut self.kept, committed, turn, event: event.id };
-        match &event.what {
+        match &event.kind {
             EventKind::Server(server, fact) => {
                 let tail = tail(&mut self.tails, *server);
                 match fact {

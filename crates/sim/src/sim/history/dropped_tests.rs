@@ -14,7 +14,7 @@ fn history_of(run: &Run) -> History {
 }
 
 fn facts(history: &History) -> impl Iterator<Item = &Fact> {
-    history.tip().trace().iter().filter_map(|event| match &event.what {
+    history.tip().trace().iter().filter_map(|event| match &event.kind {
         EventKind::Server(_, fact) => Some(fact),
         _ => None,
     })

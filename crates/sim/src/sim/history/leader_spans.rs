@@ -79,7 +79,7 @@ impl LeaderSpans {
 
     /// Records an event. `world` is the state after it.
     pub fn observe(&mut self, event: &Event, world: &World) {
-        match &event.what {
+        match &event.kind {
             EventKind::Server(leader, Fact::BecameLeader(term)) => {
                 self.end_leadership(*leader, event.at);
                 self.make_room();
@@ -229,9 +229,9 @@ mod tests {
         let world = history().tip().world().clone();
         for term in 1..5000 {
             let leader = ServerId::new((term % 5 + 1) as u8).expect("a valid server number");
-            let what = EventKind::Server(leader, Fact::BecameLeader(Term(term)));
+            let kind = EventKind::Server(leader, Fact::BecameLeader(Term(term)));
             let at = Time(term * 1000);
-            leaders.observe(&Event { id: Default::default(), at, cause: None, what }, &world);
+            leaders.observe(&Event { id: Default::default(), at, cause: None, kind }, &world);
         }
         assert_eq!(leaders.iter().count(), STRETCHES_MAX);
         assert!(leaders.iter().is_sorted_by_key(|period| period.span.from));

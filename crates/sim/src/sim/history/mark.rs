@@ -78,7 +78,7 @@ impl Marks {
                     _ => format!("blocks {} to {height} are committed", before.next()),
                 }
             }
-            _ => event.what.to_string(),
+            _ => event.kind.to_string(),
         };
         self.kept.push(Mark { kind, turn, event: event.id, at: event.at, words: words.into() });
         if self.kept.len() - self.findings > MARKS_MAX {
@@ -160,7 +160,7 @@ impl Marks {
 
 /// Returns the kind of mark for an event, or `None` if the event is not notable.
 fn kind(event: &Event) -> Option<MarkKind> {
-    match &event.what {
+    match &event.kind {
         EventKind::Server(server, Fact::BecameLeader(term)) => {
             Some(MarkKind::Elected(*server, *term))
         }
@@ -183,8 +183,8 @@ fn kind(event: &Event) -> Option<MarkKind> {
 mod tests {
     use super::*;
 
-    fn event(id: u64, what: EventKind) -> Event {
-        Event { id: EventId(id), at: Time(id), cause: None, what }
+    fn event(id: u64, kind: EventKind) -> Event {
+        Event { id: EventId(id), at: Time(id), cause: None, kind }
     }
 
     fn server(number: u8, fact: Fact) -> EventKind {
@@ -210,11 +210,11 @@ mod tests {
         let mut marks = Marks::default();
         let rare = 100;
         for id in 1..=20_000_u64 {
-            let what = match id % rare {
+            let kind = match id % rare {
                 0 => server(1, Fact::BecameLeader(Term(id / rare))),
                 _ => server(1, Fact::Committed(Index(id))),
             };
-            marks.observe(id, &event(id, what));
+            marks.observe(id, &event(id, kind));
             assert!(marks.iter().len() <= MARKS_MAX);
         }
         let elections =

@@ -37,7 +37,7 @@ impl Roles {
 
     /// Records an event.
     pub fn observe(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Server(server, fact) => {
                 let (role, term) = match fact {
                     Fact::Recovered { term, .. }
@@ -140,8 +140,8 @@ mod tests {
         let mut roles = Roles::default();
         let server = ServerId::new(1).expect("a valid server number");
         for term in 1..10_000 {
-            let what = EventKind::Server(server, Fact::EnteredTerm(Term(term)));
-            roles.observe(&Event { id: Default::default(), at: Time(term), cause: None, what });
+            let kind = EventKind::Server(server, Fact::EnteredTerm(Term(term)));
+            roles.observe(&Event { id: Default::default(), at: Time(term), cause: None, kind });
         }
         let own = roles.of(server);
         assert!(own.len() <= CHANGES_MAX && own.is_sorted_by_key(|change| change.at));

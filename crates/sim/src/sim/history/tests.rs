@@ -148,7 +148,7 @@ fn seeking_a_mark_reaches_its_event() {
     let there = finish_seek(history.seek(Moment::Turn(crash.turn), None), history.tip());
     assert_eq!(there.world().now(), crash.at);
     let event = there.trace().get(crash.event).expect("the event is still in the trace");
-    assert_eq!(event.what.to_string(), *crash.words);
+    assert_eq!(event.kind.to_string(), *crash.words);
     assert_eq!(there.event_turn(), crash.turn, "nothing has happened since");
     let before = finish_seek(history.seek(Moment::Turn(crash.turn - 1), None), history.tip());
     assert!(before.trace().get(crash.event).is_none());

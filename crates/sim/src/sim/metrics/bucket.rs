@@ -43,7 +43,7 @@ pub struct Bucket {
     /// Each server's disk usage at the end, in UTF-16 units, as a browser measures its storage.
     pub disk: [u32; MAX_SERVERS as usize],
     /// The faults that were present at some time in the interval.
-    pub trouble: FaultFlags,
+    pub faults: FaultFlags,
     /// The faults that were present at its end.
     pub(super) faults_at_end: FaultFlags,
 }
@@ -127,7 +127,7 @@ impl Bucket {
             leader: self.leader,
             leaderless: self.leader.is_none(),
             disk: self.disk,
-            trouble: self.faults_at_end,
+            faults: self.faults_at_end,
             faults_at_end: self.faults_at_end,
             ..Self::default()
         }
@@ -162,7 +162,7 @@ impl Bucket {
         self.waiting = self.waiting.max(later.waiting);
         self.term = self.term.max(later.term);
         self.leaderless |= later.leaderless;
-        self.trouble.0 |= later.trouble.0;
+        self.faults.0 |= later.faults.0;
         self.leader = later.leader;
         self.disk = later.disk;
         self.faults_at_end = later.faults_at_end;

@@ -78,7 +78,7 @@ impl Metrics {
     /// Counts an event. `world` is the state after the event's step.
     pub fn observe(&mut self, event: &Event, world: &World) {
         self.advance_to(event.at);
-        match &event.what {
+        match &event.kind {
             EventKind::Sent(envelope) => self.current.send(envelope.packet.kind()),
             EventKind::Dropped(..) => self.current.dropped += 1,
             EventKind::Server(server, fact) => self.observe_server(*server, fact, event.at, world),
@@ -209,7 +209,7 @@ impl Metrics {
     }
 
     fn set_fault(&mut self, flag: FaultFlags, is_present: bool) {
-        self.current.trouble.0 |= if is_present { flag.0 } else { 0 };
+        self.current.faults.0 |= if is_present { flag.0 } else { 0 };
         self.current.faults_at_end.0 &= !flag.0;
         self.current.faults_at_end.0 |= if is_present { flag.0 } else { 0 };
     }

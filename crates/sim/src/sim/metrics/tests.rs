@@ -49,7 +49,7 @@ fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
     for (event, disks) in observed.iter().take_while(|(event, _)| event.at < to) {
         let inside = event.at >= from;
         let counts = u32::from(inside);
-        match &event.what {
+        match &event.kind {
             EventKind::Sent(envelope) => {
                 let sort = Sort::ALL
                     .iter()
@@ -128,7 +128,7 @@ fn assert_recounts(observed: &[Observed], metrics: &Metrics, label: &str) {
         let from = Time::ZERO + width.times(at as u64);
         let mut counted = recount(observed, from, from + width);
         // Fault flags are read from the world, so they cannot be recounted from the trace.
-        counted.trouble = reported.trouble;
+        counted.faults = reported.faults;
         counted.faults_at_end = reported.faults_at_end;
         assert_eq!(*reported, counted, "{label}, bucket {at} of {width}");
     }
@@ -161,8 +161,8 @@ fn the_size_of_the_metrics_is_bounded() {
         if now > Time::ZERO + Span::secs(24 * 3600) {
             break;
         }
-        let what = EventKind::Acted(Action::Heal.into());
-        let event = Event { id: crate::trace::EventId(id), at: now, cause: None, what };
+        let kind = EventKind::Acted(Action::Heal.into());
+        let event = Event { id: crate::trace::EventId(id), at: now, cause: None, kind };
         metrics.observe(&event, world.world());
         assert!(metrics.buckets().len() <= BUCKETS_MAX);
     }
@@ -192,7 +192,7 @@ fn metrics_show_faults_while_they_last() {
     act(&mut simulation, 1_460, "heal");
     simulation.run_until(Time::ZERO + Span::secs(2));
     let reported: Vec<u8> =
-        simulation.metrics().buckets().skip(9).take(7).map(|bucket| bucket.trouble.0).collect();
+        simulation.metrics().buckets().skip(9).take(7).map(|bucket| bucket.faults.0).collect();
     let (down, cut) = (FaultFlags::DOWN.0, FaultFlags::CUT.0);
     assert_eq!(reported, [0, down, down, down | cut, down | cut, cut, 0]);
 }

@@ -99,7 +99,7 @@ pub struct Run {
     pub steps: u64,
     /// The view to show when the run is opened.
     #[serde(rename = "look", default, skip_serializing_if = "InitialView::is_plain")]
-    pub look: InitialView,
+    pub initial_view: InitialView,
     /// The checksum of the run's events.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seal: Option<ReplayChecksum>,
@@ -213,7 +213,7 @@ impl Run {
         if self.name.as_ref().is_some_and(|name| name.chars().count() > MAX_NAME) {
             return Err(RunError::Text("name", MAX_NAME));
         }
-        self.look.check()
+        self.initial_view.check()
     }
 
     /// Serializes the run as JSON.
@@ -275,7 +275,7 @@ impl Simulation {
             actions: world.actions().to_vec(),
             until: world.now(),
             steps: world.steps(),
-            look: InitialView::default(),
+            initial_view: InitialView::default(),
             seal: None,
         }
     }

@@ -220,7 +220,7 @@ impl Replay {
 
     /// Returns the view to show when the run is opened.
     pub fn look_at(&self) -> &InitialView {
-        &self.run.look
+        &self.run.initial_view
     }
 
     /// Returns the simulation as far as it has been replayed.

@@ -77,20 +77,20 @@ fn a_seed_above_javascripts_safe_range_is_written_as_a_string() {
 
 #[test]
 fn the_initial_view_is_saved_and_bounded() {
-    let look = InitialView {
+    let initial_view = InitialView {
         from: Some(Stamp::BEGINNING),
         chosen: ServerId::new(3),
         speed: Some(20),
         caption: Some("Watch <b>S3</b> & \"wait\"".to_owned()),
     };
-    let run = Run { name: Some("Friday".to_owned()), look, ..small() };
+    let run = Run { name: Some("Friday".to_owned()), initial_view, ..small() };
     assert_eq!(link::read(&link::write(&run)), Ok(run.clone()));
     assert_eq!(Run::from_json(&run.to_json()), Ok(run.clone()));
 
     let named = Run { name: Some("é".repeat(MAX_NAME + 1)), ..run.clone() };
     assert_eq!(Run::from_json(&named.to_json()), Err(RunError::Text("name", MAX_NAME)));
     let caption = Some("x".repeat(MAX_CAPTION + 1));
-    let captioned = Run { look: InitialView { caption, ..InitialView::default() }, ..run };
+    let captioned = Run { initial_view: InitialView { caption, ..InitialView::default() }, ..run };
     assert!(matches!(Run::from_json(&captioned.to_json()), Err(RunError::Text("caption", _))));
 }
 

@@ -92,7 +92,7 @@ pub(super) fn shrink_with_ending(
 ) -> Shrunk {
     let limits = Limits { executions, steps: u64::MAX, steps_per_run: u64::MAX };
     let needs_audit = failure.wrong.kind == FailureKind::Unjust;
-    let needs_healing = failure.wrong.kind.is_liveness() && failure.peace_at.is_some();
+    let needs_healing = failure.wrong.kind.is_liveness() && failure.healed_at.is_some();
     let audit: Check = &|driver| driver.audit();
     let checks = Checks {
         tolerated: tolerated.clone(),
@@ -145,10 +145,10 @@ fn shrink_with(
     progress: &mut dyn FnMut(usize, u64),
 ) -> Shrunk {
     // Every candidate of a liveness failure is healed anew, so the original healing, which began at
-    // `peace_at`, is left out.
+    // `healed_at`, is left out.
     let run = &failure.run;
     let healed = checks.heal.is_some();
-    let end = failure.peace_at.filter(|_| healed).unwrap_or(run.until);
+    let end = failure.healed_at.filter(|_| healed).unwrap_or(run.until);
     let mut actions: Vec<_> = actions_of(run).filter(|timed| timed.at <= end).collect();
     if healed
         && let Some(healing) =

@@ -68,7 +68,7 @@ fn count_after_healing(driver: &SwarmRun, is_wanted: impl Fn(&Fact) -> bool) -> 
     let events =
         driver.simulation.trace().iter().filter(|event| Some(event.at) >= driver.healed_at);
     events
-        .filter(|event| matches!(&event.what, EventKind::Server(_, fact) if is_wanted(fact)))
+        .filter(|event| matches!(&event.kind, EventKind::Server(_, fact) if is_wanted(fact)))
         .count()
 }
 
@@ -97,6 +97,6 @@ fn the_timed_checks_wait_for_a_follower_whose_election_timeout_is_due() {
     assert_eq!(driver.heal_and_check_liveness(), Ok(()));
     let mut events = driver.simulation.trace().iter().filter(|event| event.at == timeout);
     assert!(
-        events.any(|event| matches!(event.what, EventKind::Server(_, Fact::BecamePreCandidate(_))))
+        events.any(|event| matches!(event.kind, EventKind::Server(_, Fact::BecamePreCandidate(_))))
     );
 }

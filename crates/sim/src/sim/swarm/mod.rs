@@ -115,7 +115,7 @@ pub struct Failure {
     /// The run up to the failure.
     pub run: Box<Run>,
     /// The start of the liveness phase, if the run got that far.
-    pub peace_at: Option<Time>,
+    pub healed_at: Option<Time>,
     /// The number of events up to the failure.
     pub events: u64,
     /// The only invariant that was checked, if not all of them were.
@@ -242,7 +242,7 @@ impl Swarm {
             seed: self.driver.world().seed(),
             wrong,
             run: Box::new(self.driver.simulation.to_run()),
-            peace_at: self.driver.healed_at,
+            healed_at: self.driver.healed_at,
             events: self.driver.events(),
             sought,
             before: self.before.clone(),

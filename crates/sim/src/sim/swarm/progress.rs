@@ -96,7 +96,7 @@ impl ProgressChecks {
         let mut is_tampered = false;
         let mut changed = Set::new();
         for event in events {
-            match &event.what {
+            match &event.kind {
                 EventKind::Tampered(_) => is_tampered = true,
                 EventKind::Acted(action) => self.observe_action(world, action),
                 EventKind::Server(

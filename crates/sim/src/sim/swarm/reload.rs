@@ -140,8 +140,11 @@ mod tests {
         let first = ServerId::new(1).unwrap();
         let broken = |property: Property| Some(FailureKind::Broken(property));
         assert_eq!(after(|_| {}), None);
-        assert_eq!(after(|disks| disks.servers.clear()), broken(NothingGoesBack));
-        assert_eq!(after(|disks| _ = disks.servers.remove(&first)), broken(NothingGoesBack));
+        assert_eq!(after(|disks| disks.servers.clear()), broken(MonotonicTermsAndIndexes));
+        assert_eq!(
+            after(|disks| _ = disks.servers.remove(&first)),
+            broken(MonotonicTermsAndIndexes)
+        );
         let lose = |disks: &mut Disks| {
             let blocks = disks.servers.values_mut();
             blocks.for_each(|disk| disk.retain(|key, _| !key.starts_with("block/")));

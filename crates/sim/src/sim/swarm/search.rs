@@ -179,7 +179,7 @@ impl Search<'_> {
         let failure = match outcome {
             Err(wrong @ FailureReason { kind: FailureKind::Broken(_), .. }) => {
                 let (run, events) = (Box::new(driver.simulation.to_run()), driver.events());
-                Some(Failure { seed, wrong, run, peace_at: None, events, sought, before: None })
+                Some(Failure { seed, wrong, run, healed_at: None, events, sought, before: None })
             }
             Err(wrong) if !driver.is_out_of_steps() => {
                 return Err(SearchError::Engine { seed, wrong });

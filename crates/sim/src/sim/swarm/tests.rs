@@ -58,7 +58,7 @@ fn the_swarm_finds_the_early_commit_of_revision_4() {
 #[test]
 fn the_swarm_finds_the_reused_number_of_revision_4() {
     let failure = first_failure_of_revision_4(0..2_000, "got the outcome of");
-    assert_eq!(failure.wrong.kind, FailureKind::Broken(Property::AcknowledgedStays));
+    assert_eq!(failure.wrong.kind, FailureKind::Broken(Property::DurableReplies));
 }
 
 #[test]

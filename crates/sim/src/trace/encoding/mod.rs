@@ -44,8 +44,8 @@ use std::sync::Arc;
 
 /// Appends the encoding of an event.
 pub(super) fn write_event(out: &mut Vec<u8>, event: &Event) {
-    let Event { id, at, cause, what } = event;
-    fields(out, &[id, at, cause, what]);
+    let Event { id, at, cause, kind } = event;
+    fields(out, &[id, at, cause, kind]);
 }
 
 /// A value that occurs in events. It is used through `dyn`, which keeps the page's download small.

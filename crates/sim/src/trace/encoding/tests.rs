@@ -62,11 +62,11 @@ fn the_wording_of_an_error_is_not_encoded() {
 #[test]
 fn the_bytes_follow_the_documented_format() {
     let vote = Fact::Voted(Term(1 << 32), ServerId::new(3).unwrap());
-    let what = EventKind::Server(ServerId::new(2).unwrap(), vote);
+    let kind = EventKind::Server(ServerId::new(2).unwrap(), vote);
     let mut bytes = Vec::new();
     write_event(
         &mut bytes,
-        &Event { id: EventId(5), at: Time(300), cause: Some(EventId(4)), what },
+        &Event { id: EventId(5), at: Time(300), cause: Some(EventId(4)), kind },
     );
     assert_eq!(bytes, [5, 0xac, 0x02, 1, 4, 7, 2, 6, 0x80, 0x80, 0x80, 0x80, 0x10, 3]);
 }
@@ -90,9 +90,9 @@ fn digest(revision: Revision, events: &[Event]) -> Hash {
     digest.finish()
 }
 
-fn encode(what: EventKind) -> Vec<u8> {
+fn encode(kind: EventKind) -> Vec<u8> {
     let mut bytes = Vec::new();
-    write_event(&mut bytes, &Event { id: EventId(1), at: Time(0), cause: None, what });
+    write_event(&mut bytes, &Event { id: EventId(1), at: Time(0), cause: None, kind });
     bytes
 }
 
@@ -460,7 +460,7 @@ impl Sampler {
     fn events(&self) -> Vec<Event> {
         let (id, at) = (EventId(self.number()), Time(self.number()));
         let cause = self.optional(EventId(self.number()));
-        self.kinds().into_iter().map(|what| Event { id, at, cause, what }).collect()
+        self.kinds().into_iter().map(|kind| Event { id, at, cause, kind }).collect()
     }
 }
 

@@ -99,12 +99,14 @@ impl SaveStatus {
             | Self::Storage(Banner::Blocked) => {
                 return None;
             }
-            Self::Branch(id) => ("Continue from this branch", Command::Travel(Travel::GoOn(*id))),
+            Self::Branch(id) => {
+                ("Continue from this branch", Command::Travel(Travel::MakeLive(*id)))
+            }
             Self::Lesson => ("Leave the lesson", Command::Return),
             Self::Sandbox => ("Back to your bank", Command::Return),
             Self::Imported => ("Keep this run", Command::Adopt),
             Self::Storage(Banner::Emptied | Banner::NoRoom) => {
-                ("Save this bank", Command::KeepAgain)
+                ("Save this bank", Command::RetrySaving)
             }
             Self::Storage(Banner::Unreadable { .. }) => ("Start a new bank", Command::StartAnew),
             Self::Storage(_) => ("Reload", Command::Reload),

@@ -19,7 +19,7 @@ pub fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>
         pair.reverse();
     }
     let sections = comparison.branches.iter().zip(pair).map(|((branch, name), diagram)| {
-        let continue_here = press(send, Command::Travel(Travel::GoOn(*branch)));
+        let continue_here = press(send, Command::Travel(Travel::MakeLive(*branch)));
         html! {
             <section key={format!("{branch:?}")} aria-label={name.clone()}>
                 <h2>{ name }<button class="button" onclick={continue_here}>{ "Continue this branch" }</button></h2>
@@ -40,13 +40,13 @@ pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="overline"><b>{ "Side by side" }</b>{ close }</p>
-            <h1 class="headline">{ &comparison.says }</h1>
+            <h1 class="headline">{ &comparison.text }</h1>
             if !comparison.rows.is_empty() {
                 <table class="differ">
                     <thead><tr><th scope="col">{ "What differs" }</th><>{ for comparison.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</></tr></thead>
                     <tbody>
                         { for comparison.rows.iter().map(|row| html! {
-                            <tr key={row.what.clone()}><th scope="row">{ &row.what }</th><>{ for row.values.iter().zip(&row.requests).map(cell) }</></tr>
+                            <tr key={row.label.clone()}><th scope="row">{ &row.label }</th><>{ for row.values.iter().zip(&row.requests).map(cell) }</></tr>
                         }) }
                     </tbody>
                 </table>

@@ -28,14 +28,14 @@ pub struct Comparison {
     /// Index in `branches` of the viewed branch.
     pub viewed: usize,
     /// A summary of the differences, in a sentence or two.
-    pub says: String,
+    pub text: String,
     pub rows: Vec<ComparisonRow>,
 }
 
 /// A quantity that differs, with its value in each branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComparisonRow {
-    pub what: String,
+    pub label: String,
     pub values: [String; 2],
     /// The request that each value describes, if any.
     pub requests: [Option<RequestSummary>; 2],
@@ -48,10 +48,10 @@ impl Comparison {
         pair.sort_by_key(|branch| branch.id());
         let viewed = usize::from(pair[1].id() == branches.viewed().id());
         let rows = rows(pair.map(Branch::shown));
-        let says =
+        let text =
             if rows.is_empty() { "Nothing differs yet.".to_owned() } else { summarize(pair) };
         let names = pair.map(|branch| (branch.id(), branch.name().to_owned()));
-        Some(Self { branches: names, viewed, says, rows })
+        Some(Self { branches: names, viewed, text, rows })
     }
 }
 
@@ -123,7 +123,7 @@ fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
 fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
     let worlds = pair.map(Simulation::world);
     let committed = pair.map(BankChain::of);
-    let row = |what: String, values| ComparisonRow { what, values, requests: [None; 2] };
+    let row = |label: String, values| ComparisonRow { label, values, requests: [None; 2] };
     let or_dash = |text: Option<String>| text.unwrap_or_else(|| "–".to_owned());
     let term = |world: &World| or_dash(world.view().latest_term().map(|term| term.to_string()));
 

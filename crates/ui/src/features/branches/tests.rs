@@ -42,7 +42,7 @@ fn only_differing_values_are_listed() {
     bank.compare(main);
     let comparison = Comparison::of(&bank).expect("two are shown");
     let row = |what: &str| {
-        let row = comparison.rows.iter().find(|row| row.what == what);
+        let row = comparison.rows.iter().find(|row| row.label == what);
         row.map(|row| row.values.each_ref().map(String::as_str))
     };
     assert_eq!(row("Bob"), Some(["105", "130"]));
@@ -50,7 +50,7 @@ fn only_differing_values_are_listed() {
     assert!(comparison.rows.iter().all(|row| row.values[0] != row.values[1]));
     let crashed = comparison.rows.iter().filter(|row| row.values[0] == "crashed");
     assert_eq!(crashed.count(), 1);
-    expect!["“Branch 2” is 1 block behind."].assert_eq(&comparison.says);
+    expect!["“Branch 2” is 1 block behind."].assert_eq(&comparison.text);
 }
 
 #[test]
@@ -66,5 +66,5 @@ fn the_summary_reports_time_without_a_leader() {
     expect![
         "In “Branch 2”, the bank had no leader for 368 ms. The committed blocks differ from block 2 on."
     ]
-    .assert_eq(&comparison.says);
+    .assert_eq(&comparison.text);
 }

@@ -94,9 +94,9 @@ impl<'a> BankLayer<'a> {
             let Some(block) = log.at(index, &world.setup().genesis, None).block() else { continue };
             let is_kept = bank.block_at(index) == Some(&block);
             if is_kept && index <= bank.applied() {
-                mark.state = BlockState::Final;
+                mark.state = BlockState::Committed;
                 mark.is_broken = false;
-            } else if !is_kept && mark.state == BlockState::Final {
+            } else if !is_kept && mark.state == BlockState::Committed {
                 mark.state = BlockState::Open;
                 mark.is_broken = true;
             }

@@ -29,7 +29,7 @@ pub(crate) fn block(
 ) -> BlockMark {
     let own = server.log.entry(index);
     let state = match server.log.slot(index) {
-        Slot::Entry(entry) if view.is_committed(index, entry) => BlockState::Final,
+        Slot::Entry(entry) if view.is_committed(index, entry) => BlockState::Committed,
         Slot::Compacted => BlockState::Compacted,
         Slot::Entry(_) | Slot::Damaged => BlockState::Open,
         _ => BlockState::Missing,

@@ -25,7 +25,7 @@ pub(crate) struct ClientLink {
     pub client: usize,
     pub server: usize,
     /// The direction from the client to the server, then the reverse.
-    pub ways: [LinkState; 2],
+    pub directions: [LinkState; 2],
 }
 
 impl ClientSide {
@@ -58,7 +58,7 @@ impl ClusterDiagram {
     /// Gives each client its side of a partition, and finds the clients' faulty links.
     pub(super) fn connect_clients(&mut self, world: &World) {
         let channel = world.channel();
-        let way = |from, to| {
+        let direction = |from, to| {
             if channel.is_cut(from, to) {
                 LinkState::Cut
             } else if channel.own_settings(from, to).is_some() {
@@ -72,9 +72,9 @@ impl ClusterDiagram {
             self.clients[client].side = ClientSide::of(world, id, self);
             for (server, mark) in self.servers.iter().enumerate() {
                 let (here, there) = (Endpoint::Client(id), Endpoint::Server(mark.id));
-                let ways = [way(here, there), way(there, here)];
-                if ways != [LinkState::Open; 2] {
-                    self.client_links.push(ClientLink { client, server, ways });
+                let directions = [direction(here, there), direction(there, here)];
+                if directions != [LinkState::Open; 2] {
+                    self.client_links.push(ClientLink { client, server, directions });
                 }
             }
         }
@@ -96,7 +96,7 @@ impl ClusterDiagram {
         placements: &[Placement],
     ) -> Option<Segment> {
         let [card, server] = self.client_link_ends(link, placements)?;
-        link.ways.contains(&LinkState::Cut).then(|| (card.towards(server, 0.5), card))
+        link.directions.contains(&LinkState::Cut).then(|| (card.towards(server, 0.5), card))
     }
 
     /// Returns a client's link that is drawn within `reach` of a point.

@@ -76,11 +76,11 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
     let rim = sizes.radius * CANDIDATE;
     for mark in &diagram.links {
         let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
-        text += &link(ends, [rim; 2], mark.ways, mark.is_selected);
+        text += &link(ends, [rim; 2], mark.directions, mark.is_selected);
     }
     for mark in &diagram.client_links {
         let Some([card, server]) = diagram.client_link_ends(mark, placements) else { continue };
-        text += &link([card, server], [3.0, rim], mark.ways, false);
+        text += &link([card, server], [3.0, rim], mark.directions, false);
         text.extend(
             diagram.client_scissors(mark, placements).map(|segment| scissors(segment, sizes)),
         );
@@ -91,10 +91,10 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
 
 /// Draws a faulty or selected link. A selected link shows both directions; otherwise each fault is
 /// drawn on the receiver's half. An arrow stops short of each end by that end's `rims`.
-fn link(ends: [Point; 2], rims: [f64; 2], ways: [LinkState; 2], is_selected: bool) -> String {
+fn link(ends: [Point; 2], rims: [f64; 2], directions: [LinkState; 2], is_selected: bool) -> String {
     let length = ends[0].distance(ends[1]).max(1.0);
     let mut text = String::new();
-    for (position, way) in ways.into_iter().enumerate() {
+    for (position, direction) in directions.into_iter().enumerate() {
         let (from, to) = (ends[position], ends[1 - position]);
 
         // (x, y) is the unit vector along this direction, and (−y, x) points to its side.
@@ -104,14 +104,14 @@ fn link(ends: [Point; 2], rims: [f64; 2], ways: [LinkState; 2], is_selected: boo
             let at = from.towards(to, part);
             Point::new(at.x - y * aside, at.y + x * aside)
         };
-        let class = match way {
+        let class = match direction {
             LinkState::Cut => "off",
             LinkState::Own => "own",
             LinkState::Open => "",
         };
         let begin = at(if is_selected { rims[position] / length } else { 0.5 });
         let end = at(1.0 - rims[1 - position] / length);
-        if is_selected || way == LinkState::Cut {
+        if is_selected || direction == LinkState::Cut {
             let head = |side: f64| {
                 Point::new(end.x - 12.0 * x + 6.0 * side * y, end.y - 12.0 * y - 6.0 * side * x)
             };
@@ -304,7 +304,7 @@ pub(super) fn block_box(disk: &Rect, slot: usize, sizes: &Sizes) -> Rect {
 fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
     let (width, height) = sizes.block;
     let state = match mark.state {
-        BlockState::Final => "",
+        BlockState::Committed => "",
         BlockState::Compacted => " kept",
         BlockState::Open => " p",
         BlockState::Missing => " e",
@@ -330,7 +330,7 @@ fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
     let inside = y + height / 2.0 + size * 0.36;
     if sizes.shows_terms {
         svg += &index_text(mark.height, middle, y - 0.3 * size, size, mark.is_selected);
-        if matches!(mark.state, BlockState::Final | BlockState::Open | BlockState::Tampered) {
+        if matches!(mark.state, BlockState::Committed | BlockState::Open | BlockState::Tampered) {
             svg += &term_text(mark.term, middle, inside, size);
         }
     } else if mark.state != BlockState::Missing {

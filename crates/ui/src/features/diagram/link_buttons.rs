@@ -64,7 +64,7 @@ impl ClusterDiagram {
             taken.push(place);
             buttons.push(LinkButton {
                 ends: (self.servers[one].id, self.servers[other].id),
-                is_cut: mark.is_some_and(|mark| mark.ways.contains(&LinkState::Cut)),
+                is_cut: mark.is_some_and(|mark| mark.directions.contains(&LinkState::Cut)),
                 place,
             });
         }

@@ -202,7 +202,7 @@ pub struct BlockMark {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlockState {
     /// Committed.
-    Final,
+    Committed,
     /// Committed, and replaced by a snapshot.
     Compacted,
     /// Not committed, or another block is committed at its index.
@@ -262,7 +262,7 @@ pub struct LinkMark {
     /// Positions of its two servers.
     pub ends: (usize, usize),
     /// The direction from the first server to the second, then the reverse.
-    pub ways: [LinkState; 2],
+    pub directions: [LinkState; 2],
     pub is_selected: bool,
 }
 

@@ -269,7 +269,7 @@ fn lost(simulation: &Simulation, diagram: &ClusterDiagram) -> Vec<Mark> {
     let time_shown = simulation.world().channel().settings().delay_max;
     let recent = simulation.trace().iter().rev().take(RECENT_MAX);
     let dropped = recent.take_while(|event| now.since(event.at) < time_shown).filter_map(|event| {
-        let EventKind::Dropped(envelope, reason) = &event.what else { return None };
+        let EventKind::Dropped(envelope, reason) = &event.kind else { return None };
         let part = progress_when_lost(simulation, event, envelope, *reason)?;
         let (from, to) = (end(diagram, party(envelope.from))?, end(diagram, party(envelope.to))?);
         Some(Mark { message: envelope.message, from, to, part, kind: MarkKind::Lost, number: 0 })
@@ -298,7 +298,7 @@ fn progress_when_lost(
 /// Estimates how far a removed message had travelled. Its arrival time is no longer known, so the
 /// link's mean delay is used.
 fn progress_when_removed(simulation: &Simulation, event: &Event, envelope: &Envelope) -> f64 {
-    let is_sending = |earlier: &&Event| match &earlier.what {
+    let is_sending = |earlier: &&Event| match &earlier.kind {
         EventKind::Sent(sent) | EventKind::Duplicated(sent) => sent.message == envelope.message,
         _ => false,
     };

@@ -153,13 +153,13 @@ pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Si
     add(Sign::Compacted, blocks().any(|block| block.state == BlockState::Compacted));
     add(Sign::Payment, has(|kind| *kind == MarkKind::Payment));
     add(Sign::Heartbeat, has(|kind| *kind == MarkKind::Heartbeat));
-    let ways = || {
-        let of_clients = diagram.client_links.iter().flat_map(|link| link.ways);
-        diagram.links.iter().flat_map(|link| link.ways).chain(of_clients)
+    let directions = || {
+        let of_clients = diagram.client_links.iter().flat_map(|link| link.directions);
+        diagram.links.iter().flat_map(|link| link.directions).chain(of_clients)
     };
     add(Sign::Partition, diagram.has_cut());
-    add(Sign::Cut, ways().any(|way| way == LinkState::Cut));
-    add(Sign::Slow, ways().any(|way| way == LinkState::Own));
+    add(Sign::Cut, directions().any(|direction| direction == LinkState::Cut));
+    add(Sign::Slow, directions().any(|direction| direction == LinkState::Own));
     add(Sign::Lost, has(|kind| *kind == MarkKind::Lost));
     signs
 }

@@ -59,8 +59,10 @@ impl ClusterDiagram {
         let message = diagram_state.selection.and_then(Selection::message);
         let flight = message.and_then(|id| simulation.world().flight(id));
         // A selected message highlights its sender and receiver, and dims the others.
-        let on_ends =
-            flight.map(|flight| Emphasis { lit: vec![flight.from, flight.to], ..emphasis.clone() });
+        let on_ends = flight.map(|flight| Emphasis {
+            highlighted: vec![flight.from, flight.to],
+            ..emphasis.clone()
+        });
         let emphasis = on_ends.as_ref().unwrap_or(emphasis);
         Self::build(&view, Some(&bank), diagram_state, emphasis, page, before)
     }
@@ -334,7 +336,7 @@ fn links(
     diagram_state: &DiagramState,
     challenge: Option<&BankLayer>,
 ) -> Vec<LinkMark> {
-    let way = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
+    let direction = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
         Some(LinkFault::Cut) => LinkState::Cut,
         Some(_) => LinkState::Own,
         None => LinkState::Open,
@@ -342,14 +344,14 @@ fn links(
     let mut links = Vec::new();
     for one in 0..ids.len() {
         for other in one + 1..ids.len() {
-            let ways = [way(one, other), way(other, one)];
+            let directions = [direction(one, other), direction(other, one)];
             let link = Selection::link(ids[one], ids[other]);
             let is_selected =
                 [Some(link), Some(link.reversed())].contains(&diagram_state.selection);
             let is_near = groups.iter().any(|group| group.contains(&one) && group.contains(&other));
             let is_offered = challenge.is_some_and(|bank| bank.is_cut(ids[one], ids[other]));
-            if is_selected || is_offered || (is_near && ways != [LinkState::Open; 2]) {
-                links.push(LinkMark { ends: (one, other), ways, is_selected });
+            if is_selected || is_offered || (is_near && directions != [LinkState::Open; 2]) {
+                links.push(LinkMark { ends: (one, other), directions, is_selected });
             }
         }
     }

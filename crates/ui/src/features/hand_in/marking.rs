@@ -70,7 +70,8 @@ pub(crate) fn line(
     let marking = Marking {
         standing: standing.to_owned(),
         is_reminder: is_open && is_reminding,
-        skip: is_open.then(|| link("Skip, and get no mark", Command::Story(LessonCommand::GiveUp))),
+        skip: is_open
+            .then(|| link("Skip, and get no mark", Command::Lesson(LessonCommand::GiveUp))),
         warning: keeping.warning(),
         remedy: keeping
             .is_frame()

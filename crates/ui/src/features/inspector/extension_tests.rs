@@ -21,7 +21,7 @@ fn why_after(rules: Rules, faults: &[&str]) -> Inspector {
 #[test]
 fn an_extension_is_named_with_the_button_that_removes_it() {
     let has_button = |inspector: &Inspector| {
-        inspector.deeds.iter().any(|button| button.words.ends_with("Raft as in the paper"))
+        inspector.actions.iter().any(|button| button.label.ends_with("Raft as in the paper"))
     };
     for (faults, expected) in [
         (&["crash S1", "crash S2", "crash S3"][..], &["Pre-vote"][..]),

@@ -47,11 +47,11 @@ pub struct Inspector {
     /// The object's name: `S2`.
     pub name: String,
     /// The explanation, in one or two sentences.
-    pub say: String,
+    pub explanation: String,
     /// The sentences that name the extensions of Raft behind the answer to a "Why?" question.
     pub extensions: Vec<String>,
     /// The question behind the "Why?" button.
-    pub ask: Option<Question>,
+    pub question: Option<Question>,
     /// The request that this is about, with its status.
     pub request: Option<RequestSummary>,
     pub facts: Vec<Fact>,
@@ -63,11 +63,11 @@ pub struct Inspector {
     /// A prediction of what happens next.
     pub next: Option<String>,
     /// The action buttons.
-    pub deeds: Vec<ActionButton>,
+    pub actions: Vec<ActionButton>,
     /// The lies that a server can be made to tell.
     pub tricks: Vec<TrickChoice>,
     /// A request's latency, by stage.
-    pub way: Vec<Leg>,
+    pub latency: Vec<Leg>,
     /// A link's two directions.
     pub directions: Vec<Direction>,
     pub chain: Option<Chain>,
@@ -126,7 +126,7 @@ pub struct Moment {
 /// A labelled value, optionally with the moment since which it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
-    pub what: &'static str,
+    pub label: &'static str,
     pub at: Option<Moment>,
     pub value: String,
     /// Whether the value is a hash, which gets a fixed-width font.
@@ -161,24 +161,24 @@ pub struct Cause {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionButton {
     /// The visible label: `Crash`.
-    pub words: String,
+    pub label: String,
     /// The accessible name, which adds the target if the label lacks it: `Crash S2`.
     pub name: String,
     pub key: Option<&'static str>,
     /// The commands to send, in order.
-    pub does: Vec<Command>,
+    pub commands: Vec<Command>,
     /// Whether this is the primary button. At most one is.
     pub is_best: bool,
 }
 
-/// A lie that a server can be made to tell, as a button that sends the commands in `does`.
+/// A lie that a server can be made to tell, as a button that sends the commands in `commands`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TrickChoice {
     pub name: &'static str,
     pub about: &'static str,
     /// Whether the server currently tells this lie.
     pub is_told: bool,
-    pub does: Vec<Command>,
+    pub commands: Vec<Command>,
 }
 
 /// One direction of a link.
@@ -236,9 +236,9 @@ pub struct File {
 pub struct Item {
     pub id: RequestId,
     /// `Pay Bob 10`.
-    pub what: String,
+    pub text: String,
     /// The request's status: `committed in block 8`.
-    pub stands: String,
+    pub status: String,
     /// The status as a CSS class: `pending`, `done`, `refused` or `unknown`.
     pub state: &'static str,
 }
@@ -260,8 +260,9 @@ impl Inspector {
             Command::Act(action) => Some(action.clone()),
             _ => None,
         };
-        self.deeds
-            .retain(|button| allows(&button.does.iter().filter_map(action).collect::<Vec<_>>()));
+        self.actions.retain(|button| {
+            allows(&button.commands.iter().filter_map(action).collect::<Vec<_>>())
+        });
         // One action stands for all lies: either the server may be made to lie, or not.
         if let Some((server, _)) = self.disk
             && !allows(&[Action::Lie { server, trick: None }])
@@ -276,7 +277,7 @@ impl Inspector {
 
     /// Creates an inspector with only a title and an explanation.
     fn only(subject: Subject, name: impl Into<String>, explanation: impl Into<String>) -> Self {
-        Self { subject, name: name.into(), say: explanation.into(), ..Self::default() }
+        Self { subject, name: name.into(), explanation: explanation.into(), ..Self::default() }
     }
 }
 
@@ -286,9 +287,9 @@ impl ActionButton {
     }
 
     /// Creates a button for commands of the page. `act` creates one for actions on the simulation.
-    fn show(words: impl Into<String>, commands: Vec<Command>) -> Self {
-        let words = words.into();
-        Self { name: words.clone(), words, key: None, does: commands, is_best: false }
+    fn show(label: impl Into<String>, commands: Vec<Command>) -> Self {
+        let label = label.into();
+        Self { name: label.clone(), label, key: None, commands: commands, is_best: false }
     }
 
     fn named(self, name: impl Into<String>) -> Self {

@@ -187,7 +187,7 @@ fn check_result(before: &World, simulation: &Simulation, envelope: &Envelope, co
 fn next_arrival(world: &World) -> Option<Envelope> {
     let mut next = world.clone();
     next.step();
-    next.drain_events().into_iter().find_map(|event| match event.what {
+    next.drain_events().into_iter().find_map(|event| match event.kind {
         EventKind::Arrived(envelope) => Some(envelope),
         _ => None,
     })
@@ -359,5 +359,5 @@ fn a_message_that_is_not_handled_says_why() {
         assert!(note.contains(&expected.replace("TO", &to)), "{fault}: {note}");
     }
     let forgotten = inspect(&fresh(3), Selection::Message(MessageId(77)));
-    assert!(forgotten.say.starts_with("Cannot tell") && forgotten.paper.is_none());
+    assert!(forgotten.explanation.starts_with("Cannot tell") && forgotten.paper.is_none());
 }

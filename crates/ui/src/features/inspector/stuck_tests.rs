@@ -89,7 +89,7 @@ fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId
     let mut group = group.filter(|id| *id == leader || (!is_first && can_talk(world, leader, *id)));
     let names = |id| {
         inspector
-            .say
+            .explanation
             .starts_with(&format!("Alice’s payment is stuck because {id} gets answers from "))
     };
     assert!(group.any(names), "{at}: {inspector:#?}");
@@ -99,9 +99,10 @@ fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId
     assert!(inspector.next.is_some_and(|next| next.contains("asks again")), "{at}");
 
     // The primary action must unblock the payment.
-    let best = inspector.deeds.iter().find(|button| button.is_best).expect("something can be done");
+    let best =
+        inspector.actions.iter().find(|button| button.is_best).expect("something can be done");
     let mut after = simulation.clone();
-    for command in &best.does {
+    for command in &best.commands {
         let Command::Act(action) = command else { panic!("{at}: '{}' does nothing", best.name) };
         after.act(action.clone()).expect("what is offered can be done");
     }
@@ -127,12 +128,12 @@ fn a_block_that_may_still_win_gets_a_conditional_prediction() {
                     Some(crate::model::selection::Selection::Block(server.id(), index));
                 let inspector =
                     super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");
-                let may = inspector.say.contains(" may drop");
+                let may = inspector.explanation.contains(" may drop");
                 assert_eq!(
                     inspector.next.expect("the leader has another").starts_with("If "),
                     may,
                     "{}",
-                    inspector.say
+                    inspector.explanation
                 );
                 seen[usize::from(may)] += 1;
             }

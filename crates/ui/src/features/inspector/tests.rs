@@ -76,7 +76,7 @@ fn everything(world: &World) -> Vec<UiState> {
     let last = world.nodes().filter_map(|(_, node)| node.server());
     let last = last.map(|server| server.raft().last_index().0).max().unwrap_or(0);
     let mut selections: Vec<Selection> = vec![Selection::Message(MessageId(1))];
-    selections.extend(Property::ALL.map(Selection::Promise));
+    selections.extend(Property::ALL.map(Selection::Invariant));
     for one in &servers {
         selections.push(Selection::Server(*one));
         selections.extend(servers.iter().map(|other| Selection::link(*one, *other)));
@@ -110,13 +110,13 @@ fn wrong(
     tried: &mut Vec<Vec<Action>>,
 ) -> Option<String> {
     let (world, trace) = (simulation.world(), simulation.trace());
-    malformed_sentence(&inspector.say)
+    malformed_sentence(&inspector.explanation)
         .or_else(|| inspector.next.as_deref().and_then(malformed_sentence))
         .or_else(|| moments(inspector).find_map(|moment| dead_link(trace, moment)))
         .or_else(|| refused(world, inspector, tried))
         .or_else(|| contradicts_itself(inspector))
         .or_else(|| match watch.selection? {
-            Selection::Server(id) => untrue_of_server(world, id, &inspector.say),
+            Selection::Server(id) => untrue_of_server(world, id, &inspector.explanation),
             Selection::Request(id) => untrue_of_request(world, id, inspector),
             _ => None,
         })
@@ -126,7 +126,7 @@ fn wrong(
 fn contradicts_itself(inspector: &Inspector) -> Option<String> {
     let mut won =
         inspector.causes.iter().filter_map(|cause| cause.text.split_once("with the votes of "));
-    let (_, why) = inspector.say.split_once(" leads because ")?;
+    let (_, why) = inspector.explanation.split_once(" leads because ")?;
     // A second sentence may name votes that had not arrived.
     let votes = won.next()?.1.split('.').next()?.matches('S').count();
     let is_true = match why.split_once(" voted for it. With its own vote") {
@@ -164,18 +164,18 @@ fn dead_link(trace: &Trace, moment: &Moment) -> Option<String> {
 
 /// Performs each offered action on a copy of the world, and reports any that fails.
 fn refused(world: &World, inspector: &Inspector, tried: &mut Vec<Vec<Action>>) -> Option<String> {
-    let best = inspector.deeds.iter().filter(|button| button.is_best).count();
+    let best = inspector.actions.iter().filter(|button| button.is_best).count();
     let best = best + inspector.directions.iter().filter(|direction| direction.is_best).count();
     if best > 1 {
         return Some(format!("{best} buttons are primary"));
     }
-    for button in &inspector.deeds {
-        let actions = button.does.iter().filter_map(|command| match command {
+    for button in &inspector.actions {
+        let actions = button.commands.iter().filter_map(|command| match command {
             Command::Act(action) => Some(action.clone()),
             _ => None,
         });
         let actions: Vec<Action> = actions.collect();
-        if button.does.is_empty() {
+        if button.commands.is_empty() {
             return Some(format!("'{}' does nothing", button.name));
         }
         if tried.contains(&actions) {
@@ -269,8 +269,8 @@ fn a_cut_link_across_a_partition_still_offers_to_heal() {
         let mut state = UiState::default();
         state.selection = Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap()));
         let inspector = Inspector::of(bank.shown(), &state, &|_| None).unwrap();
-        let best = inspector.deeds.iter().find(|button| button.is_best).unwrap();
-        assert_eq!(best.does, [Command::Act(Action::Heal)], "{cuts}");
+        let best = inspector.actions.iter().find(|button| button.is_best).unwrap();
+        assert_eq!(best.commands, [Command::Act(Action::Heal)], "{cuts}");
         assert!(inspector.directions.iter().all(|direction| direction.is_apart), "{cuts}");
     }
 }

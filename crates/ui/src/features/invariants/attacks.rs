@@ -3,7 +3,7 @@
 //! This is test code. The [`Record`] is kept from the run's events alone, so it is independent of
 //! the page.
 
-use super::record::{Record, Reign};
+use super::record::{Election, Record};
 use super::visit;
 use crate::features::attacks::{Attacker, Campaign, Finding, Outcome, Row, Score};
 use crate::model::queries::faults;
@@ -47,12 +47,12 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) 
     let at = action.at;
     let mut servers = world.nodes().map(|(id, _)| id);
     if let Some(named) = servers.find(|id| row.description.contains(&format!("{id}, the leader"))) {
-        reign_at(record, named, at)?;
+        election_at(record, named, at)?;
     }
 
     // A survival needs a leader now, or one that has led since.
     let has_worked = record.running.values().any(Option::is_some)
-        || record.reigns.iter().any(|reign| reign.until.is_some_and(|until| until > at));
+        || record.elections.iter().any(|election| election.until.is_some_and(|until| until > at));
     if row.outcome() == Outcome::Survived && !has_worked {
         return Some(false);
     }
@@ -63,14 +63,18 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) 
             let is_paid = requests.any(|state| {
                 state.submitted_at == at && record.committed.contains(&state.request.id)
             });
-            record.reigns.iter().any(|reign| reign.leader == leader && reign.from == at + after)
+            record
+                .elections
+                .iter()
+                .any(|election| election.leader == leader && election.from == at + after)
                 && (paid_once.is_none() || is_paid)
         }
         Finding::Recovered { payments } => {
-            record.reigns.iter().any(|reign| reign.from > at) && payments <= record.committed.len()
+            record.elections.iter().any(|election| election.from > at)
+                && payments <= record.committed.len()
         }
         Finding::Forked { miner } => {
-            let term = reign_at(record, miner, at)?.term;
+            let term = election_at(record, miner, at)?.term;
             blocks_of(record, term).any(|(index, hash)| {
                 !record.applied.contains(&hash) && rivals(record, term, index).next().is_some()
             })
@@ -96,9 +100,11 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row, has_lost: bool) 
     })
 }
 
-fn reign_at(record: &Record, leader: ServerId, at: Time) -> Option<&Reign> {
-    record.reigns.iter().rfind(|reign| {
-        reign.leader == leader && reign.from <= at && reign.until.is_none_or(|until| until >= at)
+fn election_at(record: &Record, leader: ServerId, at: Time) -> Option<&Election> {
+    record.elections.iter().rfind(|election| {
+        election.leader == leader
+            && election.from <= at
+            && election.until.is_none_or(|until| until >= at)
     })
 }
 

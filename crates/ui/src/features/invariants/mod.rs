@@ -73,7 +73,7 @@ impl Page {
             diagram,
             strip: Strip::of(bank, &state, Display::Page).expect("there is room"),
             ledger: ledger(bank, BlocksPane::default(), None).with_spotlight(emphasis).into(),
-            track: TimelineBar::of(bank, None).film,
+            track: TimelineBar::of(bank, None).track,
         }
     }
 }

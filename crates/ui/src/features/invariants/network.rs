@@ -40,7 +40,9 @@ fn clients(world: &World, page: &Page) -> Checked {
 
             let mut links = diagram.client_links.iter();
             let link = links.find(|link| (link.client, link.server) == (client, server));
-            let drawn = link.map_or([false; 2], |link| link.ways.map(|way| way == LinkState::Cut));
+            let drawn = link.map_or([false; 2], |link| {
+                link.directions.map(|direction| direction == LinkState::Cut)
+            });
             let cuts = [channel.is_cut(own, other), channel.is_cut(other, own)];
             require!(drawn == cuts, "client’s link between {own} and {other}: {link:?}");
         }

@@ -32,7 +32,7 @@ pub(crate) struct Record {
     pub running: Map<ServerId, Option<Term>>,
     pub crashed: Set<ServerId>,
     /// Every election that was won, oldest first.
-    pub reigns: Vec<Reign>,
+    pub elections: Vec<Election>,
     /// Every block that has been in a log.
     pub logged: Set<(Term, Index, Hash)>,
     /// The times at which servers could not read their disks.
@@ -40,7 +40,7 @@ pub(crate) struct Record {
 }
 
 /// A server's time as the leader of one term.
-pub(crate) struct Reign {
+pub(crate) struct Election {
     pub leader: ServerId,
     pub term: Term,
     pub from: Time,
@@ -51,7 +51,7 @@ impl Record {
     /// Records the events since the last call.
     pub(crate) fn catch_up(&mut self, trace: &Trace) {
         for event in trace.after(std::mem::replace(&mut self.seen, trace.last_id())) {
-            match &event.what {
+            match &event.kind {
                 EventKind::Client(_, client::Event::Submitted { request, .. }) => {
                     self.replies.insert(request.id, None);
                 }
@@ -72,10 +72,10 @@ impl Record {
                 }
                 _ => {}
             }
-            // A reign ends with the first event after which its server does not lead that term.
-            for reign in self.reigns.iter_mut().filter(|reign| reign.until.is_none()) {
-                if self.running.get(&reign.leader) != Some(&Some(reign.term)) {
-                    reign.until = Some(event.at);
+            // A leadership ends with the first event after which its server does not lead that term.
+            for election in self.elections.iter_mut().filter(|election| election.until.is_none()) {
+                if self.running.get(&election.leader) != Some(&Some(election.term)) {
+                    election.until = Some(event.at);
                 }
             }
         }
@@ -101,7 +101,12 @@ impl Record {
             }
             Fact::BecameLeader(term) => {
                 self.running.insert(server, Some(*term));
-                self.reigns.push(Reign { leader: server, term: *term, from: at, until: None });
+                self.elections.push(Election {
+                    leader: server,
+                    term: *term,
+                    from: at,
+                    until: None,
+                });
             }
             Fact::Committed(index) => self.commit_index = self.commit_index.max(*index),
             Fact::Mined { block, .. } => {

@@ -31,9 +31,9 @@ fn readings(entry: &'static Entry, text: &str) -> Vec<Reading> {
         steps.filter(|(_, shown)| !matches!(shown.step.view, Some(View::Compare | View::Race(_))));
     let readings = steps.map(|(index, shown)| {
         let player = LessonPlayer::new(lesson.clone(), Source::Course(entry), index);
-        let lit = shown.step.spotlight.clone();
+        let highlighted = shown.step.spotlight.clone();
         let emphasis =
-            Emphasis { lit, is_about_raft: player.is_about_raft(), ..Emphasis::default() };
+            Emphasis { highlighted, is_about_raft: player.is_about_raft(), ..Emphasis::default() };
         let context =
             PageContext { serial_numbers: serial_numbers(&player), ..PageContext::default() };
         let bank = replay(&shown, shown.step.from);

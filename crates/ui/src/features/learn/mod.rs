@@ -46,7 +46,7 @@ pub struct Learn {
 pub struct Row {
     pub chapter: Chapter,
     /// The chapter's progress, such as `Done`, `2 of 10` or `9 lessons`.
-    pub says: String,
+    pub text: String,
     pub lessons: Vec<Lesson>,
     /// Whether the chapter contains the suggested lesson.
     pub is_here: bool,
@@ -79,7 +79,7 @@ pub struct Resume {
     pub why: &'static str,
     pub entry: &'static Entry,
     /// The card's subtitle, such as `Step 3 of 5` or the chapter's name.
-    pub says: String,
+    pub text: String,
 }
 
 /// Suggests a lesson: the unfinished one, else the next one not done. A user who is on the core
@@ -88,13 +88,13 @@ pub fn resume(progress: &Progress) -> Option<Resume> {
     let Some(latest) = progress.latest() else {
         let subtitle = "An election, a mined block, a crash, a partition".to_owned();
         let entry = library::find(library::TOUR)?;
-        return Some(Resume { why: "New here?", entry, says: subtitle });
+        return Some(Resume { why: "New here?", entry, text: subtitle });
     };
     if latest.step > 0 || !latest.is_done {
         let subtitle = format!("Step {} of {}", latest.step + 1, latest.steps);
         // Only a challenge has no steps.
         let subtitle = if latest.steps > 0 { subtitle } else { "Challenge".to_owned() };
-        return Some(Resume { why: "Continue", entry: latest.lesson, says: subtitle });
+        return Some(Resume { why: "Continue", entry: latest.lesson, text: subtitle });
     }
 
     // The latest lesson is done. The next is further along the core path, or else in the library,
@@ -105,10 +105,10 @@ pub fn resume(progress: &Progress) -> Option<Resume> {
     let returns_to_path = latest.lesson.chapter == Chapter::Challenges
         || core_path().any(|entry| entry.name == latest.lesson.name);
     if let Some(entry) = ahead.chain(core_path().filter(|_| returns_to_path)).find(is_new) {
-        return Some(Resume { why: "Next", entry, says: CORE_PATH.to_owned() });
+        return Some(Resume { why: "Next", entry, text: CORE_PATH.to_owned() });
     }
     let entry = LIBRARY[position..].iter().chain(&LIBRARY[..position]).find(is_new)?;
-    Some(Resume { why: "Next", entry, says: entry.chapter.name().to_owned() })
+    Some(Resume { why: "Next", entry, text: entry.chapter.name().to_owned() })
 }
 
 /// Lists the chapters, except the tour, which has its own buttons.
@@ -121,7 +121,7 @@ fn row(chapter: Chapter, progress: &Progress) -> Row {
     let lessons = lessons(chapter.lessons().filter(|lesson| lesson.is_listed()), progress);
     let noun = if chapter == Chapter::Challenges { "challenges" } else { "lessons" };
     let is_here = has_suggestion(&lessons);
-    Row { chapter, says: subtitle(&lessons, noun, progress), lessons, is_here }
+    Row { chapter, text: subtitle(&lessons, noun, progress), lessons, is_here }
 }
 
 impl CorePath {

@@ -22,7 +22,7 @@ fn a_new_user_is_offered_the_tour_and_all_chapters() {
     assert_eq!(rows.len(), 7);
     let listed = LIBRARY.iter().filter(|entry| entry.is_listed() && entry.name != TOUR);
     assert_eq!(rows.iter().map(|row| row.lessons.len()).sum::<usize>(), listed.count());
-    assert_eq!(rows[0].says, "3 lessons");
+    assert_eq!(rows[0].text, "3 lessons");
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn an_unfinished_lesson_is_suggested() {
     assert!(progress.note(lesson, 2, 4, false));
     assert!(!progress.note(lesson, 2, 4, false), "the same step changes nothing");
     let resumed = resume(&progress).expect("a lesson is suggested");
-    assert_eq!((resumed.why, resumed.says.as_str()), ("Continue", "Step 3 of 4"));
+    assert_eq!((resumed.why, resumed.text.as_str()), ("Continue", "Step 3 of 4"));
     let rows = chapters(&progress);
     let here: Vec<_> = rows.iter().filter(|row| row.is_here).map(|row| row.chapter).collect();
     assert_eq!(here, [Chapter::Failures]);
@@ -46,10 +46,10 @@ fn after_a_finished_lesson_the_next_new_one_is_suggested() {
     }
     let next = resume(&progress).expect("a lesson is suggested");
     assert_eq!((next.why, next.entry.chapter), ("Next", Chapter::Elections));
-    assert_eq!(chapters(&progress)[0].says, "Done");
+    assert_eq!(chapters(&progress)[0].text, "Done");
     // A finished lesson stays done while it is being read again.
     progress.note(entry("why_more_than_half"), 1, 3, false);
-    assert_eq!(chapters(&progress)[0].says, "Done");
+    assert_eq!(chapters(&progress)[0].text, "Done");
     assert_eq!(resume(&progress).map(|resume| resume.why), Some("Continue"));
 }
 

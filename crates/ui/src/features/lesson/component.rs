@@ -130,7 +130,7 @@ fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command
     html! {
         <li key={option.words.clone()}>
             <button type="button" class={classes!("answer-option", state, chosen)} aria-pressed={option.is_chosen.to_string()}
-                aria-disabled={(option.state != AnswerState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
+                aria-disabled={(option.state != AnswerState::Open).to_string()} onclick={press(send, Command::Lesson(LessonCommand::Answer(position)))}>
                 <i>{ if option.state == AnswerState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
             </button>
         </li>

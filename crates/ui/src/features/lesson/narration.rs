@@ -74,7 +74,7 @@ fn of_step(player: &LessonPlayer, step: &Step) -> StepPage {
     // At a question, the options are the way on, and Next stays in its place without skipping it.
     let mut next = next_or_skip(is_reading || is_explained);
     if player.is_asking() {
-        next.look = ButtonStyle::Button;
+        next.style = ButtonStyle::Button;
     }
     let can_go_back = player.step_index() > 0 || !is_reading;
     let back = can_go_back.then(|| lesson_button("Back", ButtonStyle::Button, LessonCommand::Back));
@@ -87,7 +87,7 @@ fn of_step(player: &LessonPlayer, step: &Step) -> StepPage {
             .map(|question| explanation(question, player.chosen())),
         footer: Footer {
             steps: Some((player.step_index(), player.prepared().step_count())),
-            ways: back.into_iter().chain([next]).collect(),
+            buttons: back.into_iter().chain([next]).collect(),
             ..Footer::default()
         },
         spotlight: step.spotlight.clone(),
@@ -151,7 +151,7 @@ fn summary(player: &LessonPlayer) -> SummaryPage {
     let place = player.lesson().and_then(onward::place).unwrap_or_default();
     // A page has one main button.
     let style = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
-    let next = next_lesson_button(player).map(|button| FooterButton { look: style, ..button });
+    let next = next_lesson_button(player).map(|button| FooterButton { style: style, ..button });
     SummaryPage {
         rule,
         offer,
@@ -175,14 +175,14 @@ fn hand_in(player: &LessonPlayer) -> Option<Suggestion> {
 /// Suggests the lesson that *Next* skips to stay on the core path.
 fn detour(player: &LessonPlayer) -> Option<Suggestion> {
     let lesson = player.lesson().and_then(onward::skipped)?;
-    let open = Command::Lesson(lesson.name);
+    let open = Command::OpenLesson(lesson.name);
     Some(Suggestion::new(Icon::Learn, format!("Optional: {}", typeset(lesson.title)), "", open))
 }
 
 pub(super) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> {
     let lesson = player.lesson().and_then(onward::next)?;
     let name = format!("Next: {}", typeset(lesson.title));
-    Some(FooterButton::new(name, ButtonStyle::Main, Command::Lesson(lesson.name)))
+    Some(FooterButton::new(name, ButtonStyle::Main, Command::OpenLesson(lesson.name)))
 }
 
 pub(super) fn lesson_button(
@@ -190,7 +190,7 @@ pub(super) fn lesson_button(
     style: ButtonStyle,
     command: LessonCommand,
 ) -> FooterButton {
-    FooterButton::new(name, style, Command::Story(command))
+    FooterButton::new(name, style, Command::Lesson(command))
 }
 
 /// Returns the footer for a visitor who has left the lesson's script to experiment.

@@ -44,7 +44,7 @@ fn narration(player: &LessonPlayer) -> LessonPage {
 }
 
 fn buttons(footer: &Footer) -> Vec<&str> {
-    footer.ways.iter().map(|button| button.name.as_str()).collect()
+    footer.buttons.iter().map(|button| button.name.as_str()).collect()
 }
 
 #[test]

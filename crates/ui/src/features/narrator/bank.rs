@@ -3,7 +3,7 @@
 use super::NarrationInput;
 use crate::features::lesson::narration as lesson;
 use crate::features::run_kind::RunKind;
-use crate::features::sidebar::actions::way_out;
+use crate::features::sidebar::actions::remedy;
 use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
@@ -28,7 +28,7 @@ pub(crate) struct BankState {
     /// An imported run's warning or caption, after the bold words that lead it in.
     pub remark: Option<(&'static str, Rc<str>)>,
     /// An action that is shown as a link.
-    pub way_out: Option<Suggestion>,
+    pub remedy: Option<Suggestion>,
     pub footer: Footer,
 }
 
@@ -47,8 +47,8 @@ impl BankState {
         let headline = Headline::of(world);
         let has_stopped = !matches!(headline.leadership, Claim::Leads(_))
             && world.nodes().any(|(id, _)| is_damaged(world, id));
-        let way_back = input
-            .way_back()
+        let return_to_bank = input
+            .return_to_bank()
             .filter(|_| has_stopped || matches!(headline.leadership, Claim::TooDamaged(_)));
         let mut state = Self {
             title: Title::new(Tone::Live, ""),
@@ -62,7 +62,7 @@ impl BankState {
             news: recovery.filter(|_| world.actions().is_empty()).map(str::to_owned),
             remark: None,
             // A bank stays broken when its alarm is closed.
-            way_out: way_back.or_else(|| way_out(world, &headline)).or_else(|| input.rebuild()),
+            remedy: return_to_bank.or_else(|| remedy(world, &headline)).or_else(|| input.rebuild()),
             footer: if input.looks_back {
                 Footer::new("What you do here begins a new branch.", vec![])
             } else {
@@ -94,12 +94,12 @@ impl BankState {
         let name = if has_proof { "Show the proved lie" } else { "Show the violated invariant" };
         let has_alarm =
             input.kind.lesson().is_none() && (has_proof || violation::first(simulation).is_some());
-        match self.way_out {
+        match self.remedy {
             _ if !has_alarm => {}
             None => {
-                self.way_out = Some(Suggestion::new(Icon::Warning, name, "", Command::ShowAlarm))
+                self.remedy = Some(Suggestion::new(Icon::Warning, name, "", Command::ShowAlarm))
             }
-            Some(_) => self.footer.ways.push(FooterButton::new(
+            Some(_) => self.footer.buttons.push(FooterButton::new(
                 name,
                 ButtonStyle::Link,
                 Command::ShowAlarm,
@@ -112,9 +112,9 @@ impl BankState {
         self.title = title_of(run, input);
         let warning = run.warning.clone().map(|warning| ("Careful.", warning));
         self.remark = warning.or(run.caption.clone().map(|caption| ("", caption)));
-        if input.kind.is_payments() && self.way_out.is_none() {
-            let again = Command::Story(LessonCommand::Again);
-            self.way_out = Some(Suggestion::new(Icon::Play, "Watch it from the start", "", again));
+        if input.kind.is_payments() && self.remedy.is_none() {
+            let again = Command::Lesson(LessonCommand::Again);
+            self.remedy = Some(Suggestion::new(Icon::Play, "Watch it from the start", "", again));
         }
 
         let button =

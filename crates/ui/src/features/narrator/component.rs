@@ -4,7 +4,7 @@ use super::{Narration, Why};
 use crate::features::lesson::component as lesson;
 use crate::features::sidebar::Marking;
 use crate::features::sidebar::component::{
-    self, explanation, led_in, proof, rule_switch, suggestions, way_out,
+    self, explanation, led_in, proof, remedy, rule_switch, suggestions,
 };
 use crate::model::command::Command;
 use crate::model::hand_in::WorkbookCommand;
@@ -105,7 +105,7 @@ fn body(narration: &Narration, marking: Option<&Marking>, send: &Callback<Comman
         Narration::Bank(bank) => html! {
             <>
                 if let Some((lead_in, text)) = &bank.remark { { led_in(lead_in, false, text) } }
-                { way_out(bank.way_out.as_ref(), send) }
+                { remedy(bank.remedy.as_ref(), send) }
             </>
         },
     }

@@ -65,7 +65,7 @@ impl NarrationInput<'_> {
         (self.display != Display::Embed).then_some(Command::Return)
     }
 
-    fn way_back(&self) -> Option<Suggestion> {
+    fn return_to_bank(&self) -> Option<Suggestion> {
         // The copy needs room to open.
         let copy =
             self.kept_copy.clone().filter(|_| !self.banners.contains(&Banner::FullOfOtherData));
@@ -80,11 +80,11 @@ impl NarrationInput<'_> {
 
     /// Offers a sound bank in place of the visitor's own, if that has violated an invariant.
     fn rebuild(&self) -> Option<Suggestion> {
-        violation::way_out(self.simulation).filter(|_| self.kind.is_own())
+        violation::remedy(self.simulation).filter(|_| self.kind.is_own())
     }
 
     fn with_ways_out(&self, mut alarm: Alarm) -> Narration {
-        alarm.suggestions.splice(..0, self.rebuild().into_iter().chain(self.way_back()));
+        alarm.suggestions.splice(..0, self.rebuild().into_iter().chain(self.return_to_bank()));
         Narration::Alarm(alarm)
     }
 }
@@ -225,7 +225,7 @@ impl Narrator {
 }
 
 fn loading(text: &str) -> Notice {
-    let cancel = FooterButton::new("Cancel", ButtonStyle::Button, Command::Abandon);
+    let cancel = FooterButton::new("Cancel", ButtonStyle::Button, Command::CancelLoading);
     Notice {
         title: Title::new(Tone::Plain, "One moment"),
         headline: text.to_owned(),

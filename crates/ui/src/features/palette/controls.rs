@@ -47,14 +47,14 @@ pub(crate) fn tamper(world: &World) -> Option<Entry> {
 }
 
 /// Lists the speeds, Pause and Play. An entry's `also` holds further search keywords, and
-/// `Command::SlowDown` switches Auto speed on.
+/// `Command::AutoSpeed` switches Auto speed on.
 pub(crate) fn playback() -> Vec<Entry> {
     let control = |name: &str, about, also, command| Entry {
         also,
         ..entry(Group::Do, Icon::Hold, name, about, command)
     };
     let about = "follows what matters, skips the waiting";
-    let mut all = vec![control("Auto speed", about, "automatic", Command::SlowDown(true))];
+    let mut all = vec![control("Auto speed", about, "automatic", Command::AutoSpeed(true))];
     // Only a few results are shown, so those that span the range come first.
     let mut speeds: Vec<_> = SPEEDS.iter().enumerate().collect();
     speeds.sort_by_key(|(_, (_, speed))| !COMMON_SPEEDS.contains(speed));
@@ -82,7 +82,7 @@ pub(crate) fn of_client(client: ClientId) -> [Entry; 2] {
 /// Lists the downloads that belong to no single server.
 pub(crate) fn downloads() -> [Entry; 3] {
     let about = "the Log view has the channel’s and each server’s";
-    let open = Command::Dock(WorkspaceCommand::Open(Tab::Log));
+    let open = Command::Workspace(WorkspaceCommand::Open(Tab::Log));
     [
         entry(Group::Show, Icon::Show, "Download logs", about, open),
         download("the channel’s log", "every message", "logs", Download::ChannelLog),

@@ -101,14 +101,14 @@ fn the_papers_terms_lead_to_a_lesson_and_to_the_glossary() {
     for typed in terms.split(", ") {
         let found = search(&entries(&world, typed), typed);
         let commands = || found.iter().map(|result| &result.entry.command);
-        let first = commands().find(|command| matches!(command, Command::Lesson(_)));
+        let first = commands().find(|command| matches!(command, Command::OpenLesson(_)));
         let in_learn = crate::features::learn::found(&Default::default(), typed);
-        assert_eq!(first, Some(&Command::Lesson(in_learn[0].entry.name)), "{typed}");
+        assert_eq!(first, Some(&Command::OpenLesson(in_learn[0].entry.name)), "{typed}");
         let glossary = Command::Show(Some(Panel::Glossary));
         assert!(commands().any(|command| *command == glossary), "{typed}");
     }
     let found = search(&entries(&world, "next index"), "next index");
-    assert_eq!(found[0].entry.command, Command::Lesson("repairing_a_chain"));
+    assert_eq!(found[0].entry.command, Command::OpenLesson("repairing_a_chain"));
     assert!(names("next index").iter().any(|name| name.starts_with("nextIndex of S")));
 }
 
@@ -186,14 +186,14 @@ fn a_newcomers_words_find_their_part_of_the_page() {
     }
     assert!(missing.is_empty(), "{missing:?}");
     assert_eq!(chosen(&world, "about").command, Command::Show(Some(Panel::About)));
-    assert_eq!(chosen(&world, "delay").command, Command::Show(Some(Panel::ThisRun)));
+    assert_eq!(chosen(&world, "delay").command, Command::Show(Some(Panel::Settings)));
     assert_eq!(chosen(&world, "statement").command, Command::Pay(ClientId::new(1)));
     assert_eq!(chosen(&world, "seed").name, "Start again");
     assert_eq!(chosen(&world, "chaos").command, Command::Show(Some(Panel::Network)));
     assert_eq!(chosen(&world, "ledger").name, "Ledger");
     assert_eq!(chosen(&world, "journal").command, Command::Show(Some(Panel::Glossary)));
-    assert_eq!(chosen(&world, "tutorial").command, Command::Lesson(library::TOUR));
-    assert_eq!(chosen(&world, "speed").command, Command::SlowDown(true));
+    assert_eq!(chosen(&world, "tutorial").command, Command::OpenLesson(library::TOUR));
+    assert_eq!(chosen(&world, "speed").command, Command::AutoSpeed(true));
     let leader = leader_id(&world).expect("there is a leader");
     assert_eq!(
         chosen(&world, "tamper").command,
@@ -283,7 +283,7 @@ fn a_clusters_size_starts_a_new_bank_or_leads_to_the_form() {
     ] {
         let size = match chosen(&world, typed).command {
             Command::ResetWith(config) => Some((config.servers, config.clients)),
-            Command::Show(Some(Panel::ThisRun | Panel::Members)) => None,
+            Command::Show(Some(Panel::Settings | Panel::Members)) => None,
             other => panic!("{typed}: {other:?}"),
         };
         assert_eq!(size, expected, "{typed}");

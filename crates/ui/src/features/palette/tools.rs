@@ -24,7 +24,7 @@ pub(crate) const TOOLS: [ToolLink; 3] = [
         name: "Log viewer",
         about: "check the logs of your own Raft",
         keywords: "paste foreign etcd 6.5840 debug",
-        command: Command::OwnRaft,
+        command: Command::LogViewer,
     },
     ToolLink {
         name: "Grade homework",

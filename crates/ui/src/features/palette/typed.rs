@@ -139,7 +139,7 @@ fn cluster_size(world: &World, words: &[&str]) -> Option<Entry> {
     let current = current_config(world);
     let (config, noun, max, panel) = match noun.trim_end_matches('s') {
         "server" | "node" | "replica" => {
-            (Config { servers: size, spares: 0, ..current }, "server", MAX_SERVERS, Panel::ThisRun)
+            (Config { servers: size, spares: 0, ..current }, "server", MAX_SERVERS, Panel::Settings)
         }
         "client" | "account" => {
             (Config { clients: size, ..current }, "client", MAX_CLIENTS, Panel::Members)

@@ -40,7 +40,7 @@ pub(crate) fn entries(world: &World, offered: &[ServerAction], typed: &str) -> V
     let position = |name: &str| on_term.iter().position(|lesson| lesson.name == name);
     lessons.sort_by_key(|lesson| position(lesson.name).unwrap_or(usize::MAX));
     entries.extend(lessons.into_iter().map(|lesson| {
-        let begin = Command::Lesson(lesson.name);
+        let begin = Command::OpenLesson(lesson.name);
         let entry = entry(Group::Learn, Icon::Learn, lesson.title, lesson.summary, begin);
         Entry { also: lesson.words, is_on_term: position(lesson.name).is_some(), ..entry }
     }));

@@ -13,7 +13,7 @@ use crate::widgets::Icon;
 /// Each panel with its name, its description and its keywords.
 #[rustfmt::skip]
 const PANELS: [(Panel, &str, &str, &str); 13] = [
-    (Panel::ThisRun, "Settings", "servers, delay, difficulty", "this run options preferences configure latency lag add more number of nodes size mining nonce proof of work"),
+    (Panel::Settings, "Settings", "servers, delay, difficulty", "this run options preferences configure latency lag add more number of nodes size mining nonce proof of work"),
     (Panel::Banks, "Your banks", "open, rename, download or delete one", "restore previous old saved recover list"),
     (Panel::Rules, "Rules", "switch one off and see what breaks", "pre-vote prevote check-quorum checkquorum extensions"),
     (Panel::Network, Section::FAULTS.name, "load, random faults, message loss", "settings network chaos duplication packet channel"),
@@ -35,14 +35,14 @@ pub(crate) fn entries() -> Vec<Entry> {
     };
     for (tab, label, _, about) in Tab::ENTRIES {
         let also = if tab == Tab::Chain { "blockchain nonce parent" } else { "" };
-        show(label, about, also, Command::Dock(WorkspaceCommand::Open(tab)));
+        show(label, about, also, Command::Workspace(WorkspaceCommand::Open(tab)));
     }
     for (panel, name, about, also) in PANELS {
         show(name, about, also, Command::Show(Some(panel)));
     }
     let diagram = Command::Download(Download::Diagram);
     let projector = Command::Display(Display::Lecture);
-    show("Workspace", "every log and message", "", Command::Work(true));
+    show("Workspace", "every log and message", "", Command::ShowWorkspace(true));
     show("Channel log", "every message", "network", Command::SearchLog(Query::channel()));
     show("Change Raft", "edit a rule of Figure 2", "script exam what if", Command::Change(None));
     for tool in TOOLS {

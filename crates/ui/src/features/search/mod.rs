@@ -141,7 +141,7 @@ impl Search {
             actions: Vec::new(),
             until: Time::ZERO,
             steps: 0,
-            look: InitialView::default(),
+            initial_view: InitialView::default(),
             seal: None,
         };
         run.to_json()

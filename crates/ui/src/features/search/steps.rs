@@ -73,7 +73,7 @@ fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<St
 
 /// Describes a message, such as `A heartbeat from S1 to S2`.
 fn name(history: &History, message: MessageId) -> Option<String> {
-    let mut envelopes = history.tip().trace().iter().filter_map(|event| event.what.envelope());
+    let mut envelopes = history.tip().trace().iter().filter_map(|event| event.kind.envelope());
     let envelope = envelopes.find(|envelope| envelope.message == message)?;
     let what = messages::with_article(&messages::name(&envelope.packet));
     Some(format!("{} from {} to {}", capitalize(&what), envelope.from, envelope.to))

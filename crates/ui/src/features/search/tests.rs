@@ -26,7 +26,7 @@ fn view_of(search: &mut Search, tab: SearchTab) -> Rc<View> {
 }
 
 fn button_names(view: &View) -> Vec<&str> {
-    view.footer.ways.iter().map(|way| way.name.as_str()).collect()
+    view.footer.buttons.iter().map(|way| way.name.as_str()).collect()
 }
 
 fn with_leader(config: Config) -> (Simulation, String) {
@@ -193,8 +193,8 @@ fn invalid_settings_end_in_an_error() {
 #[test]
 fn overlapping_step_numbers_on_the_timeline_are_merged() {
     let pins = vec![(0.1, 1), (0.5, 2), (0.5, 3), (0.53, 4), (0.9, 5)];
-    let film = Track { pins, ..Track::default() };
-    let labels = |width| Vec::from_iter(film.pin_labels(width).iter().map(|pin| pin.text()));
+    let track = Track { pins, ..Track::default() };
+    let labels = |width| Vec::from_iter(track.pin_labels(width).iter().map(|pin| pin.text()));
     assert_eq!(labels(1000.0), ["1", "2–3", "4", "5"]);
     assert_eq!(labels(200.0), ["1", "2–4", "5"]);
 }

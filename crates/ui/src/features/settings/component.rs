@@ -79,7 +79,7 @@ fn head(headline: &str, send: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="overline" id={HEAD_ID}>
-                <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
+                <button class="up" onclick={show(Some(Panel::Settings))}>{ Icon::Back.view() }{ "Settings" }</button>
                 { close_button(show(None)) }
             </p>
             <h1 class="headline">{ headline }</h1>
@@ -155,7 +155,7 @@ fn switch(rule: Rule, rules: Rules, send: &Callback<Command>) -> Html {
                 <span><b>{ rule.name() }</b>{ " " }{ label(rule) }</span><i></i>
             </button>
             if let Some(lesson) = lesson {
-                <button class="why" onclick={press(send, Command::Lesson(lesson.name))}>
+                <button class="why" onclick={press(send, Command::OpenLesson(lesson.name))}>
                     { if is_warning { "See it break" } else { "See what it is for" } }
                 </button>
             }

@@ -26,7 +26,7 @@ use raftbank_sim::sim::{Chaos, Config, LoadRate, World};
 
 /// Whether a panel is a part of Settings.
 pub(crate) fn is_settings(panel: Panel) -> bool {
-    panel == Panel::ThisRun || section::Section::of(panel).is_some()
+    panel == Panel::Settings || section::Section::of(panel).is_some()
 }
 
 /// A summary of a run's settings.

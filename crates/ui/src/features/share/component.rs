@@ -26,7 +26,7 @@ const PHONE_FORMS: [(Form, &str); 3] = [FORMS[0], FORMS[2], FORMS[3]];
 const BESIDE: [(EmbedParts, &str); 3] = [
     (EmbedParts::Nothing, "Nothing"),
     (EmbedParts::Clock, "Timeline"),
-    (EmbedParts::Story, "Sidebar too"),
+    (EmbedParts::Sidebar, "Sidebar too"),
 ];
 const SHAPES: [(usize, &str); 3] = [(0, "Slide"), (1, "Page"), (2, "Post")];
 const FRAME_THEMES: [(Theme, &str); 3] =
@@ -326,8 +326,8 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
             </ul>
             <div class="actions">
                 { copy(share, "Copy", true, send) }
-                { save("Save as PNG", Download::Photograph) }
-                { save("Save as SVG", Download::Drawing) }
+                { save("Save as PNG", Download::Png) }
+                { save("Save as SVG", Download::Svg) }
             </div>
         </>
     }
@@ -362,7 +362,7 @@ fn page(preview: &Preview, share: &Share, track: &Track, send: &Callback<Command
                 <div class="preview-sidebar" data-mode="preview"><NarrationView {narration} {send} /></div>
             }
             if preview.has_clock {
-                <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView film={track.clone()} send={send.reform(Command::from)} /></div>
+                <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView track={track.clone()} send={send.reform(Command::from)} /></div>
             }
         </div>
     }

@@ -246,7 +246,7 @@ impl Preview {
         };
         let (max_width, max_height) = available(PREVIEW_MARGIN.0, PREVIEW_MARGIN.1);
         let (page_width, page_height) = (max_width.min(960), max_height.min(576));
-        // `beside` is what goes with the diagram: `Clock` is the timeline, and `Story` adds the
+        // `beside` is what goes with the diagram: `Clock` is the timeline, and `Sidebar` adds the
         // sidebar.
         let (title, width, height, beside) = match options.form {
             Form::Picture => {
@@ -260,12 +260,12 @@ impl Preview {
             }
             Form::Paper => ("The lesson", page_width, page_height, EmbedParts::Nothing),
             Form::Link | Form::File => {
-                ("What they will see", page_width, page_height, EmbedParts::Story)
+                ("What they will see", page_width, page_height, EmbedParts::Sidebar)
             }
         };
 
         // The sidebar and the timeline take their share first, and the diagram gets the rest.
-        let sidebar = (beside == EmbedParts::Story).then(|| {
+        let sidebar = (beside == EmbedParts::Sidebar).then(|| {
             let title = Title::new(Tone::Name, "A shared run");
             let cover = Notice::cover(title, &options.name, &options.caption, headline);
             PreviewSidebar { cover, width: SIDEBAR_WIDTH.min(width / 2) }

@@ -30,7 +30,7 @@ pub struct Printout {
     /// The page header: `At 2.841 s, seed 42`, or the lesson's title.
     pub about: String,
     /// The headline.
-    pub says: String,
+    pub text: String,
     pub scenes: Vec<PrintContext>,
     /// Time and description of the events that led to this moment, oldest first.
     pub led_here: Vec<(String, String)>,
@@ -42,7 +42,7 @@ pub struct PrintContext {
     pub picture: Rc<str>,
     /// The step's label, such as `Step 2 of 5`.
     pub step: String,
-    pub says: String,
+    pub text: String,
     pub asks: Option<Quiz>,
 }
 
@@ -75,7 +75,7 @@ impl Printout {
         let picture = Figure { state, has_key: true, ..Figure::default() }.svg(shown).into();
         Self {
             about: format!("At {}, seed {}", format_time(world.now()), world.seed()),
-            says: inspector.map_or(headline, |inspector| &inspector.say).to_owned(),
+            text: inspector.map_or(headline, |inspector| &inspector.explanation).to_owned(),
             scenes: vec![PrintContext { picture, ..PrintContext::default() }],
             led_here,
         }
@@ -103,7 +103,7 @@ impl Printout {
         let (about, headline) =
             if has_answers { (lesson.title(), conclusion) } else { ("Worksheet", lesson.title()) };
         let scenes = figures.collect::<Option<_>>()?;
-        Some(Self { about: typeset(about), says: typeset(headline), scenes, led_here: Vec::new() })
+        Some(Self { about: typeset(about), text: typeset(headline), scenes, led_here: Vec::new() })
     }
 }
 
@@ -118,8 +118,11 @@ fn step_figure(
     // On the page, the strip of blocks shows each block's term. A printout has no such strip, so it
     // uses the look of a lesson about Raft alone, in which the boxes beside a server show the
     // terms.
-    let emphasis =
-        Emphasis { lit: step.spotlight.clone(), is_about_raft: true, ..Emphasis::default() };
+    let emphasis = Emphasis {
+        highlighted: step.spotlight.clone(),
+        is_about_raft: true,
+        ..Emphasis::default()
+    };
     let state = DiagramState { pane: SMALL_PANE, ..DiagramState::default() };
     let figure = Figure { state, emphasis, ..Figure::default() };
     let asks = step.question.as_ref().map(|question| {
@@ -131,7 +134,7 @@ fn step_figure(
         }
     });
     let picture = figure.svg(&replay.into_simulation()).into();
-    Some(PrintContext { picture, step: String::new(), says: typeset(&step.sentence), asks })
+    Some(PrintContext { picture, step: String::new(), text: typeset(&step.sentence), asks })
 }
 
 fn describe_cause(cause: &Cause) -> (String, String) {

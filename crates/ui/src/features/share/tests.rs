@@ -47,7 +47,7 @@ fn embed_code_reflects_the_options() {
     ] {
         assert!(frame.contains(part), "{frame}");
     }
-    options.beside = EmbedParts::Story;
+    options.beside = EmbedParts::Sidebar;
     options.fills_page = true;
     options.frame_theme = Some("dark");
     let frame = ready.frame(&options).expect("it has a link");
@@ -75,8 +75,11 @@ fn share_options_are_stored_in_the_run() {
     let run = simulation().to_run();
     let options = ShareOptions { name: " Friday ".to_owned(), ..ShareOptions::default() };
     let shared = options.apply(&run, Some(Stamp::BEGINNING));
-    assert_eq!((shared.name.as_deref(), shared.look.caption.as_deref()), (Some("Friday"), None));
-    assert_eq!(shared.look.from, Some(Stamp::BEGINNING));
+    assert_eq!(
+        (shared.name.as_deref(), shared.initial_view.caption.as_deref()),
+        (Some("Friday"), None)
+    );
+    assert_eq!(shared.initial_view.from, Some(Stamp::BEGINNING));
     assert_eq!(link::read(&link::write(&shared)), Ok(shared));
     assert_eq!(ShareOptions::default().apply(&run, None), run);
 }
@@ -118,7 +121,7 @@ fn a_printed_moment_lists_the_events_before_it() {
     let mut bank = bank();
     look_at(&mut bank, Time(2_000_001));
     let printout = Printout::of(&bank, &DiagramState::default(), "S2 is cut off.", None);
-    assert_eq!([&*printout.about, &*printout.says], ["At 2.000 s, seed 42", "S2 is cut off."]);
+    assert_eq!([&*printout.about, &*printout.text], ["At 2.000 s, seed 42", "S2 is cut off."]);
     let (when, what) = printout.led_here.last().expect("something happened");
     assert!(when == "2.000 s" && what.contains("S2"), "{when}: {what}");
     assert!(
@@ -144,7 +147,7 @@ fn a_worksheet_gives_no_answer_away() {
     };
     assert_eq!(steps(&sheet), ["Step 1 of 3", "Step 2 of 3"]);
     assert_eq!(steps(&key), ["Step 1 of 3", "Step 2 of 3", "Step 3 of 3"]);
-    assert_eq!([&sheet.says, &key.says], ["A crash", "Others take over."]);
+    assert_eq!([&sheet.text, &key.text], ["A crash", "Others take over."]);
     let [asked, answered] = [&sheet, &key].map(|printout| printout.scenes[1].asks.clone().unwrap());
     assert_eq!(
         (asked.answers, asked.solution),

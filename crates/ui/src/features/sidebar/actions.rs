@@ -65,7 +65,7 @@ fn button(
 fn is_cut_at_random(world: &World, trace: &Trace) -> bool {
     use Action::{Cut, Isolate, Partition};
     let cuts = |event: &&Event| {
-        let EventKind::Acted(action) = &event.what else { return false };
+        let EventKind::Acted(action) = &event.kind else { return false };
         matches!(**action, Partition { .. } | Isolate { .. } | Cut { .. })
     };
     let latest_cut = || trace.iter().rev().find(cuts);
@@ -110,7 +110,7 @@ fn partition(world: &World) -> Suggestion {
 
 /// Returns the one action that the sidebar offers: to end the loss of messages, the load or the
 /// random faults, or to leave a bank that damage has closed for good.
-pub(crate) fn way_out(world: &World, headline: &Headline) -> Option<Suggestion> {
+pub(crate) fn remedy(world: &World, headline: &Headline) -> Option<Suggestion> {
     let offer = |name: &str, command| Some(Suggestion::new(Icon::Load, name, "", command));
     if matches!(headline.leadership, Claim::TooDamaged(_)) && is_beyond_repair(world) {
         offer("Start a new bank", Command::Reset { seed: world.seed() })

@@ -35,7 +35,7 @@ pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
 pub(crate) fn reply_since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
     let requests = watched(simulation.world());
     let events = simulation.trace().after(last_seen).rev();
-    let mut of_clients = events.filter(|event| matches!(event.what, EventKind::Client(..)));
+    let mut of_clients = events.filter(|event| matches!(event.kind, EventKind::Client(..)));
     of_clients.find_map(|event| of(event, &requests))
 }
 
@@ -58,7 +58,7 @@ fn is_users(world: &World, state: &RequestState) -> bool {
 
 /// Words an event, if it is one to announce. Of the replies, only those to `requests` are.
 fn of(event: &Event, requests: &[&RequestState]) -> Option<String> {
-    Some(match &event.what {
+    Some(match &event.kind {
         EventKind::Server(id, Fact::BecameLeader(term)) => format!("{id} leads term {term}."),
         // A server's first start has no cause, and is not a restart.
         EventKind::Server(id, Fact::Recovered { blocks, .. }) if event.cause.is_some() => {

@@ -138,7 +138,7 @@ impl Banner {
         let buttons = match self {
             Self::NoLesson { lesson } => {
                 let (name, command) = match lesson {
-                    Some(lesson) => ("Try again", Command::Lesson(lesson.name)),
+                    Some(lesson) => ("Try again", Command::OpenLesson(lesson.name)),
                     None => ("See all lessons", Command::Learn),
                 };
                 let proceed = FooterButton::new("Continue", ButtonStyle::Button, dismiss);
@@ -286,8 +286,8 @@ impl Banner {
             file("Download a copy", about, Command::Download(Download::Key(key.clone())))
         };
         match self {
-            Self::Emptied => vec![file("Save it again", "as it is now", Command::KeepAgain)],
-            Self::NoRoom => vec![file("Save this bank", "if there is room", Command::KeepAgain)],
+            Self::Emptied => vec![file("Save it again", "as it is now", Command::RetrySaving)],
+            Self::NoRoom => vec![file("Save this bank", "if there is room", Command::RetrySaving)],
             Self::NotSwitched { open, can_run_in_memory, .. } => {
                 let save = Command::Banks(BanksCommand::Download(open.clone()));
                 let mut all =

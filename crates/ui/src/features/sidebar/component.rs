@@ -64,7 +64,7 @@ pub(crate) fn suggestions(all: &[Suggestion], send: &Callback<Command>) -> Html 
 }
 
 /// Renders an action as a link.
-pub(crate) fn way_out(suggestion: Option<&Suggestion>, send: &Callback<Command>) -> Html {
+pub(crate) fn remedy(suggestion: Option<&Suggestion>, send: &Callback<Command>) -> Html {
     html! {
         if let Some(Suggestion { name, command: Some(command), .. }) = suggestion {
             <p class="way-out"><button type="button" key={name.clone()} class="why" onclick={press(send, command.clone())}>{ name }</button></p>
@@ -111,7 +111,7 @@ pub(crate) fn proof(texts: &[Signed]) -> Html {
         html! {
             <li class={classes!((text.check == Check::Now).then_some("on"))}>
                 <p>{ &text.to }</p>
-                <b>{ &text.says }</b>
+                <b>{ &text.text }</b>
                 <dl>{ for text.rows.iter().map(|row| html! {
                     <><dt>{ row.0 }</dt><dd class={classes!(differs(row).then_some("bad"))}>{ &row.1 }</dd></>
                 }) }</dl>
@@ -184,10 +184,10 @@ pub(crate) fn footer_with(footer: &Footer, extra: Html, send: &Callback<Command>
             { extra }
             if let Some((done, of)) = footer.steps {
                 { steps(done, of) }
-            } else if !footer.says.is_empty() {
-                <span>{ &footer.says }</span>
+            } else if !footer.text.is_empty() {
+                <span>{ &footer.text }</span>
             }
-            <>{ for footer.ways.iter().map(|button| footer_button(button, send)) }</>
+            <>{ for footer.buttons.iter().map(|button| footer_button(button, send)) }</>
         </div>
     }
 }
@@ -203,7 +203,7 @@ fn steps(done: usize, of: usize) -> Html {
 }
 
 pub(crate) fn footer_button(button: &FooterButton, send: &Callback<Command>) -> Html {
-    let class = match button.look {
+    let class = match button.style {
         ButtonStyle::Main => "button go",
         ButtonStyle::Button => "button",
         ButtonStyle::Bare => "button bare",

@@ -43,7 +43,7 @@ pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction
     let check = Suggestion::new(Icon::Find, "Check the signatures", "step by step", check);
     let only = format!("The keys are simulated. Within this run, only {liar} signs as {liar}.");
     Alarm {
-        title: Title::new(Tone::Alarm, "A lie is proved").closed_by(Command::HearPromise(proved)),
+        title: Title::new(Tone::Alarm, "A lie is proved").closed_by(Command::DismissAlarm(proved)),
         headline: typeset(&accusation(lie)),
         signed: cards(world, found),
         suggestions: take_out.into_iter().chain(go).chain([check]).collect(),
@@ -191,7 +191,7 @@ fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Optio
         ("Signature", shown(&signature.to_string())),
     ];
     let check = if is_genuine(world, lie, text, signature) { Check::Done } else { Check::Failed };
-    Some(Signed { to, says: typeset(&headline), rows, signer: lie.liar, check })
+    Some(Signed { to, text: typeset(&headline), rows, signer: lie.liar, check })
 }
 
 /// Shortens a long value to its first characters.

@@ -135,7 +135,7 @@ pub struct Signed {
     /// The recipients of the statement, or the term in which it was made.
     pub to: String,
     /// The statement in words.
-    pub says: String,
+    pub text: String,
     /// The signed fields and the signature.
     pub rows: Vec<(&'static str, String)>,
     pub signer: ServerId,
@@ -206,32 +206,32 @@ pub struct Footer {
     /// A lesson's progress: steps done, and steps in total.
     pub steps: Option<(usize, usize)>,
     /// The remark.
-    pub says: String,
+    pub text: String,
     /// The buttons.
-    pub ways: Vec<FooterButton>,
+    pub buttons: Vec<FooterButton>,
 }
 
 impl Footer {
     pub(super) fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
-        Self { says: text.into(), ways: buttons, ..Self::default() }
+        Self { text: text.into(), buttons: buttons, ..Self::default() }
     }
 
     /// Whether it has neither a remark nor a button, and so is not shown.
     pub(crate) fn is_empty(&self) -> bool {
-        self.says.is_empty() && self.ways.is_empty()
+        self.text.is_empty() && self.buttons.is_empty()
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct FooterButton {
     pub name: String,
-    pub look: ButtonStyle,
+    pub style: ButtonStyle,
     pub command: Command,
 }
 
 impl FooterButton {
     pub(super) fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
-        Self { name: name.into(), look: style, command }
+        Self { name: name.into(), style: style, command }
     }
 }
 

@@ -34,7 +34,7 @@ pub(crate) fn report(trace: &Trace, before: &Faults) -> Option<String> {
     // The servers' first starts are the events at time zero that nothing has caused.
     let start = trace.iter().take_while(|event| event.at == Time::ZERO);
     for event in start.filter(|event| event.cause.is_none()) {
-        match &event.what {
+        match &event.kind {
             EventKind::Server(server, Fact::Recovered { term, snapshot, blocks, .. }) => {
                 let base = snapshot.as_ref().map_or(0, |snapshot| snapshot.height().0);
                 last = last.max(Index(base + blocks.len() as u64));

@@ -37,7 +37,7 @@ pub fn first(simulation: &Simulation) -> Option<&Violation> {
 }
 
 /// Suggests the way to a sound bank, after a violation that no switched-off rule would repeat.
-pub(crate) fn way_out(simulation: &Simulation) -> Option<Suggestion> {
+pub(crate) fn remedy(simulation: &Simulation) -> Option<Suggestion> {
     if culprit(simulation, first(simulation)?.property).is_some() {
         return None;
     }
@@ -68,11 +68,11 @@ pub(crate) fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breach
     });
     let all = Property::ALL.len();
     let held = all - simulation.checkers().violations().count();
-    let open_safety = Command::Dock(WorkspaceCommand::Open(Tab::Safety));
+    let open_safety = Command::Workspace(WorkspaceCommand::Open(Tab::Safety));
     let see = FooterButton::new("See them all", ButtonStyle::Link, open_safety);
     Alarm {
         title: Title::new(Tone::Alarm, "An invariant is violated")
-            .closed_by(Command::HearPromise(found.event)),
+            .closed_by(Command::DismissAlarm(found.event)),
         headline: describe(simulation, found),
         explanation: blame,
         rule,
@@ -179,7 +179,7 @@ impl<'a> Gap<'a> {
 
 /// Names the earlier leader of the term that `event` elects another one for.
 fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
-    let won = |event: &Event| match event.what {
+    let won = |event: &Event| match event.kind {
         EventKind::Server(server, Fact::BecameLeader(term)) => Some((server, term)),
         _ => None,
     };
@@ -192,7 +192,7 @@ fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
 
 /// Returns the voter, the candidate and the term, if the event sends a granted vote.
 fn vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
-    let EventKind::Sent(envelope) = &event.what else { return None };
+    let EventKind::Sent(envelope) = &event.kind else { return None };
     let Packet::Raft(Message::RequestVoteReply(reply), _) = &*envelope.packet else { return None };
     let Endpoint::Server(voter) = envelope.from else { return None };
     let Endpoint::Server(candidate) = envelope.to else { return None };
@@ -210,7 +210,7 @@ fn two_votes(simulation: &Simulation, event: &Event) -> Option<String> {
 /// Describes `event` if it gives a client a balance from before the newest committed block.
 fn stale_balance(simulation: &Simulation, event: &Event) -> Option<String> {
     use client::Event::Answered;
-    let EventKind::Client(client, answer) = &event.what else { return None };
+    let EventKind::Client(client, answer) = &event.kind else { return None };
     let Answered { from, verdict: Verdict::Balance { height, .. }, .. } = answer else {
         return None;
     };
@@ -257,7 +257,7 @@ fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
     let (leader, term) = (gap.leader.id(), gap.leader.raft().term());
     let trace = simulation.trace();
     let had = |server: ServerId, by: EventId| {
-        trace.iter().take_while(|event| event.id < by).any(|event| match &event.what {
+        trace.iter().take_while(|event| event.id < by).any(|event| match &event.kind {
             EventKind::Server(who, Fact::Appended(block)) => *who == server && block == gap.block,
             _ => false,
         })

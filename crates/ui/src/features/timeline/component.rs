@@ -33,7 +33,7 @@ pub(crate) fn timeline_bar(
     let is_silent = note.is_some() && !waits;
     let (icon, name) = if playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let choose_speed = send.reform(|speed| match speed {
-        Speed::Auto => Command::SlowDown(true),
+        Speed::Auto => Command::AutoSpeed(true),
         Speed::Fixed(index) => Command::Speed(index),
     });
     let step_back = Command::Travel(Travel::StepBack);
@@ -49,7 +49,7 @@ pub(crate) fn timeline_bar(
             }
             <span class="clock"><span class="sr">{ "Virtual time " }</span>{ &timeline.now }{ " " }<small>{ timeline.unit }</small></span>
             <small class="clock-note" aria-live={if is_silent { "off" } else { "polite" }}>{ note.map_or("", ClockNote::text) }</small>
-            <TrackView film={timeline.film.clone()} {window} send={send.reform(Command::from)} />
+            <TrackView track={timeline.track.clone()} {window} send={send.reform(Command::from)} />
             if timeline.is_past {
                 <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
             }
@@ -108,7 +108,7 @@ fn branches(timeline: &TimelineBar, send: &Callback<Command>) -> Html {
                 <button class="beside" onclick={travel(Travel::Compare(other))}>{ "Side by side" }</button>
             }
             if let Some(tab) = shown.filter(|tab| !tab.is_live) {
-                <button class="beside" title="Continue in this branch. In your own bank, that adds a bank" onclick={travel(Travel::GoOn(tab.id))}>{ "Continue from this branch" }</button>
+                <button class="beside" title="Continue in this branch. In your own bank, that adds a bank" onclick={travel(Travel::MakeLive(tab.id))}>{ "Continue from this branch" }</button>
                 <button class="beside" onclick={travel(Travel::Delete(tab.id))}>{ "Drop it" }</button>
             }
         </div>

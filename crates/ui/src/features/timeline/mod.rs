@@ -75,7 +75,7 @@ pub struct TimelineBar {
     /// Whether that moment is before the end of the branch.
     pub is_past: bool,
     /// The track.
-    pub film: Track,
+    pub track: Track,
     pub branches: Rc<Vec<Tab>>,
     /// The user's own run and a search's results, once there are any.
     pub runs: Vec<RunTab>,
@@ -104,7 +104,7 @@ pub struct Tab {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Track {
     /// The periods in which each server was leader.
-    pub reigns: Vec<LeaderSpan>,
+    pub leader_spans: Vec<LeaderSpan>,
     pub leaderless: Vec<(f64, f64)>,
     pub commits: Vec<f64>,
     /// The periods in which the network was partitioned or a link was cut.
@@ -122,7 +122,7 @@ pub struct Track {
     pub begin: Time,
     pub scale: Time,
     /// The current time, described for screen readers.
-    pub says: String,
+    pub text: String,
     /// Whether the run began with servers that restarted from their disks.
     pub is_restart: bool,
 }
@@ -166,7 +166,7 @@ pub enum Label {
 pub enum TrackMarker {
     Crash,
     /// An invariant was violated, or a lie was proved.
-    BrokenPromise,
+    Violation,
     /// This branch forked from another here, or another forked from it.
     Fork,
 }

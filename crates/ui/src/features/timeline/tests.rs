@@ -36,13 +36,13 @@ fn the_track_shows_leaders_and_the_gaps_between_them() {
     let leader = branches.shown().world().leaders().next().expect("there is a leader").id();
     act(&mut branches, Action::Crash { server: leader });
     run(&mut branches, 2000);
-    let track = TimelineBar::of(&branches, None).film;
-    assert_eq!(track.reigns[0].name.as_deref(), Some(format!("{leader} leads").as_str()));
+    let track = TimelineBar::of(&branches, None).track;
+    assert_eq!(track.leader_spans[0].name.as_deref(), Some(format!("{leader} leads").as_str()));
     assert!(track.leaderless.len() >= 2, "before the first leader and after it: {track:?}");
     assert!(track.head == track.end && track.end < 1.0, "there is a margin after the end");
     for gap in &track.leaderless {
         let overlaps = |span: &LeaderSpan| span.from < gap.1 && span.until > gap.0;
-        assert!(!track.reigns.iter().any(overlaps), "{gap:?} {track:?}");
+        assert!(!track.leader_spans.iter().any(overlaps), "{gap:?} {track:?}");
     }
 }
 
@@ -53,11 +53,11 @@ fn two_leaders_at_once_have_a_row_each() {
     let leader = branches.shown().world().leaders().next().expect("there is a leader").id();
     act(&mut branches, Action::Isolate { server: leader });
     run(&mut branches, 1500);
-    let track = TimelineBar::of(&branches, None).film;
+    let track = TimelineBar::of(&branches, None).track;
     let rows: Vec<usize> =
-        track.reigns.iter().filter(|span| span.rows == 2).map(|span| span.row).collect();
+        track.leader_spans.iter().filter(|span| span.rows == 2).map(|span| span.row).collect();
     assert!(rows.contains(&0) && rows.contains(&1), "{track:?}");
-    let last = track.reigns.last().expect("there is a leader");
+    let last = track.leader_spans.last().expect("there is a leader");
     let next = branches.shown().world().leaders().next().expect("there is a leader").id();
     assert_eq!((last.rows, last.name.clone()), (1, Some(format!("{next} leads"))));
     assert_eq!(track.cuts.len(), 1);
@@ -70,16 +70,16 @@ fn track_positions_map_to_times_up_to_the_end() {
     run(&mut branches, 2000);
     let timeline = TimelineBar::of(&branches, None);
     assert_eq!((timeline.now.as_str(), timeline.unit, timeline.is_past), ("2.000", "s", false));
-    assert_eq!(timeline.film.time_at(timeline.film.end), None);
+    assert_eq!(timeline.track.time_at(timeline.track.end), None);
     let window = Window { from: Time(1_000_000), to: Time(2_100_000) };
-    let (from, to) = timeline.film.stretch(&window);
-    assert!((from - timeline.film.end / 2.0).abs() < 1e-6 && to > timeline.film.end && to <= 1.0);
-    let middle = timeline.film.time_at(timeline.film.end / 2.0).expect("it is in the past");
+    let (from, to) = timeline.track.stretch(&window);
+    assert!((from - timeline.track.end / 2.0).abs() < 1e-6 && to > timeline.track.end && to <= 1.0);
+    let middle = timeline.track.time_at(timeline.track.end / 2.0).expect("it is in the past");
     assert!(middle.0.abs_diff(1_000_000) < 2, "{middle:?}");
     seek_to(&mut branches, middle);
     let past = TimelineBar::of(&branches, None);
-    assert!(past.is_past && past.film.head < past.film.end);
-    assert_eq!(past.film.end, 1.0, "the run fills the track");
+    assert!(past.is_past && past.track.head < past.track.end);
+    assert_eq!(past.track.end, 1.0, "the run fills the track");
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn an_action_in_the_past_names_its_branch() {
     assert_eq!(timeline.branches.len(), 2);
     assert_eq!(&*timeline.branches[0].name, "Your bank");
     assert!(timeline.branches[0].is_live && timeline.branches[1].is_shown);
-    assert!(timeline.film.signs.iter().any(|(_, sign)| *sign == TrackMarker::Fork));
+    assert!(timeline.track.signs.iter().any(|(_, sign)| *sign == TrackMarker::Fork));
 }
 
 #[test]
@@ -119,11 +119,11 @@ fn a_leaders_name_avoids_crashes_and_pins() {
 fn a_run_that_starts_from_disks_says_restart() {
     let mut first = branches();
     run(&mut first, 2000);
-    assert!(!TimelineBar::of(&first, None).film.shows_restart(50.0, 1000.0));
+    assert!(!TimelineBar::of(&first, None).track.shows_restart(50.0, 1000.0));
     let again = Simulation::new(Config::default(), 42, first.shown().world().disks());
     let mut again = Branches::new(History::new(again.expect("the disks are readable")));
     run(&mut again, 2000);
-    let track = TimelineBar::of(&again, None).film;
+    let track = TimelineBar::of(&again, None).track;
     assert!(track.shows_restart(50.0, 1000.0));
     assert!(!track.shows_restart(50.0, 50.0), "the playhead is in the way");
 }

@@ -24,7 +24,7 @@ impl TimelineBar {
 
     /// Removes the marks of violated invariants and proved lies.
     pub(crate) fn hide_violations(&mut self) {
-        self.film.signs.retain(|(_, marker)| *marker != TrackMarker::BrokenPromise);
+        self.track.signs.retain(|(_, marker)| *marker != TrackMarker::Violation);
     }
 
     /// Builds the timeline of the viewed branch. During a seek it already shows the target time.
@@ -38,7 +38,7 @@ impl TimelineBar {
             now: text,
             unit,
             is_past,
-            film: Track::of(branches, now, is_past),
+            track: Track::of(branches, now, is_past),
             branches: Rc::new(tabs(branches)),
             runs: Vec::new(),
             is_pair: branches.compared().is_some(),
@@ -86,12 +86,12 @@ impl Track {
         let mut track = Self {
             has_partition: last_partition.is_some() && last_partition >= last_cut,
             leaderless: gaps(&spans, part(end)),
-            reigns: spans,
+            leader_spans: spans,
             cuts: run.leader_spans().cuts().map(stretch).collect(),
             head: part(now),
             end: part(end),
             scale,
-            says: if is_past {
+            text: if is_past {
                 format!("{} of {}", format_time(now), format_time(end))
             } else {
                 format!("{}, now", format_time(now))
@@ -103,7 +103,7 @@ impl Track {
         // The markers show violated invariants, proved lies, and the points where branches fork.
         for mark in run.marks().iter() {
             if matches!(mark.kind, MarkKind::Violated(..) | MarkKind::Convicted(..)) {
-                track.signs.push((part(mark.at), TrackMarker::BrokenPromise));
+                track.signs.push((part(mark.at), TrackMarker::Violation));
             }
         }
         track.signs.extend(forks(branches, viewed).map(|at| (part(at), TrackMarker::Fork)));
@@ -114,7 +114,7 @@ impl Track {
     /// `width` pixels wide. It takes the first stretch of the bar that no marker or pin covers.
     pub(crate) fn name_position(&self, span: &LeaderSpan, length: f64, width: f64) -> Option<f64> {
         let (from, until) = (span.from * width, span.until * width);
-        let on_bar = self.signs.iter().filter(|(_, marker)| *marker != TrackMarker::BrokenPromise);
+        let on_bar = self.signs.iter().filter(|(_, marker)| *marker != TrackMarker::Violation);
         let markers = on_bar.map(|(at, _)| (at * width, MARKER_WIDTH));
         let pins = self.pin_labels(width).into_iter().map(|pin| (pin.x, pin.width()));
         let covered = markers.chain(pins).map(|(x, wide)| (x - wide / 2.0, x + wide / 2.0));

@@ -30,8 +30,8 @@ pub fn workspace_view(
     headline: &str,
     send: &Callback<Command>,
 ) -> Html {
-    let open = watch.dock.open.shown();
-    let close = press(send, Command::Work(false));
+    let open = watch.workspace.open.shown();
+    let close = press(send, Command::ShowWorkspace(false));
     html! {
         <section id="workspace" class="workspace" aria-label="Workspace">
             <ResizeHandle />
@@ -45,7 +45,7 @@ pub fn workspace_view(
                 { for open.iter().zip(views).map(|(tab, view)| pane(*tab, view, send)) }
             </div>
             // On a phone the workspace covers the sidebar.
-            if watch.form == ScreenSize::Narrow {
+            if watch.screen_size == ScreenSize::Narrow {
                 <p class="of-selection">{ headline }{ " " }<button type="button" class="why" onclick={close}>{ "Read more" }</button></p>
             }
         </section>
@@ -71,7 +71,7 @@ fn view_tab(tab: Tab, shown: &[Tab], send: &Callback<Command>) -> Html {
     html! {
         <button key={name} id={format!("tab-{name}")} role="tab" title={about} aria-selected={is_open.to_string()}
             aria-controls={is_open.then(|| format!("view-{name}"))} tabindex={if shown.first() == Some(&tab) { "0" } else { "-1" }}
-            onclick={press(send, Command::Dock(WorkspaceCommand::Toggle(tab)))} {onkeydown}>{ label }</button>
+            onclick={press(send, Command::Workspace(WorkspaceCommand::Toggle(tab)))} {onkeydown}>{ label }</button>
     }
 }
 
@@ -116,14 +116,15 @@ fn PaneContent(PaneProps { view, send }: &PaneProps) -> Html {
         }
         ViewModel::Safety(model) => return safety_view(&model, send),
         ViewModel::SpaceTime(model) => {
-            let toggle = send.reform(|kind| Command::Dock(WorkspaceCommand::ToggleMessages(kind)));
+            let toggle =
+                send.reform(|kind| Command::Workspace(WorkspaceCommand::ToggleMessages(kind)));
             let kinds = Kind::ALL.map(|kind| (kind, kind.name()));
             (legend::kinds(&kinds, &model.hidden, &toggle), model)
         }
         ViewModel::History(model) => (legend::verdict(&model.verdict, send), model),
         ViewModel::Charts(model) => (legend::charts(&model), model),
     };
-    let on_axis = send.reform(|command| Command::Dock(WorkspaceCommand::Axis(command)));
+    let on_axis = send.reform(|command| Command::Workspace(WorkspaceCommand::Axis(command)));
     axis::component::view(legend, picture, "Whole run", Html::default(), on_axis)
 }
 
@@ -133,7 +134,7 @@ pub fn heights(tab: Tab, heights: &IndexRange, send: &Callback<Command>) -> Html
     if last < first {
         return Html::default();
     }
-    let show = |to: Position| press(send, Command::Dock(WorkspaceCommand::Show(tab, to)));
+    let show = |to: Position| press(send, Command::Workspace(WorkspaceCommand::Show(tab, to)));
     let turn = |icon: Icon, name: &'static str, to| {
         html! { <button type="button" class="turn" data-repeats="" aria-label={name} title={name} onclick={show(to)}>{ icon.view() }</button> }
     };
@@ -173,7 +174,10 @@ fn Memoized(MemoizedProps { model, send }: &MemoizedProps) -> Html {
     let pane = use_size({
         let send = send.clone();
         move |width, height| {
-            send.emit(Command::Dock(WorkspaceCommand::Resize(tab, (width as u32, height as u32))));
+            send.emit(Command::Workspace(WorkspaceCommand::Resize(
+                tab,
+                (width as u32, height as u32),
+            )));
         }
     });
     match model {

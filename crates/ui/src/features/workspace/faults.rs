@@ -13,7 +13,7 @@ use raftbank_sim::sim::history::{Branches, Role, Stretch};
 #[derive(Clone, Debug, Default)]
 pub struct Faults {
     /// The leader periods, in order.
-    pub reigns: Vec<LeaderSpan>,
+    pub leader_spans: Vec<LeaderSpan>,
     pub faults: Vec<Fault>,
 }
 
@@ -31,7 +31,7 @@ pub struct RoleSpan {
 pub struct LeaderSpan {
     pub leader: String,
     /// The term and the time interval.
-    pub spell: RoleSpan,
+    pub span: RoleSpan,
 }
 
 /// A period in which the network or a server was faulty.
@@ -79,16 +79,16 @@ impl Faults {
     pub fn draw_rows(&self, drawing: &mut Drawing, plot: &Plot, top: f64) -> f64 {
         let mut y = top + BAR_HEIGHT / 2.0;
         let mut leaders: Vec<&str> = Vec::new();
-        for period in &self.reigns {
+        for period in &self.leader_spans {
             if !leaders.contains(&&*period.leader) {
                 leaders.push(&period.leader);
             }
         }
         for leader in leaders {
             drawing.write(Label::name(plot.left - 16.0, y + 4.5, leader));
-            for period in self.reigns.iter().filter(|period| period.leader == leader) {
-                period.spell.draw_bar(drawing, plot, (y, BAR_HEIGHT));
-                period.spell.name_bar(drawing, plot, (y, BAR_HEIGHT));
+            for period in self.leader_spans.iter().filter(|period| period.leader == leader) {
+                period.span.draw_bar(drawing, plot, (y, BAR_HEIGHT));
+                period.span.name_bar(drawing, plot, (y, BAR_HEIGHT));
             }
             y += BAR_HEIGHT + 3.0;
         }
@@ -124,7 +124,7 @@ impl Faults {
             let shade = Style::fill(Colour::OPEN_SOFT).pale(0.5);
             drawing.path(shade).rectangle((from, plot.top), (to, plot.bottom));
         }
-        for LeaderSpan { spell: span, .. } in &self.reigns {
+        for LeaderSpan { span, .. } in &self.leader_spans {
             if let Some((from, to)) = plot.stretch(span.from, span.to) {
                 let y = plot.bottom + 5.0;
                 drawing.path(Style::line(Colour::of_term(span.term), 4.0)).line((from, y), (to, y));
@@ -187,7 +187,7 @@ impl Faults {
         let periods = run.leader_spans().iter().filter_map(|period| {
             let (from, to) = seen(&period.span)?;
             let span = RoleSpan { role: Role::Leader, term: period.term.0, from, to };
-            Some(LeaderSpan { leader: period.leader.to_string(), spell: span })
+            Some(LeaderSpan { leader: period.leader.to_string(), span: span })
         });
 
         // The history lists the network's faults. A server's faults are among its roles.
@@ -208,6 +208,6 @@ impl Faults {
                 Some(Fault { kind, server: id.to_string(), from: span.from, to: span.to })
             }));
         }
-        Self { reigns: periods.collect(), faults }
+        Self { leader_spans: periods.collect(), faults }
     }
 }

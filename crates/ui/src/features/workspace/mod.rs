@@ -6,7 +6,7 @@
 //!
 //! The views share the page's selection
 //! ([`UiState::selection`](crate::model::selection::UiState)) and the visible time range
-//! ([`axis`]). The workspace's own state is `UiState::dock`.
+//! ([`axis`]). The workspace's own state is `UiState::workspace`.
 
 pub mod axis;
 pub(crate) mod chain;
@@ -53,11 +53,13 @@ impl ViewModel {
         let (shown, selection) = (branches.shown(), state.selection);
         match tab {
             Tab::Ledger => {
-                let ledger = ledger::ledger(branches, state.dock.ledger, selection);
+                let ledger = ledger::ledger(branches, state.workspace.ledger, selection);
                 Self::Ledger(ledger.with_spotlight(&state.emphasis).into())
             }
             Tab::Chain => Self::Chain(chain::chain(branches, state).into()),
-            Tab::Follow => Self::Follow(follow::view_model::view(shown, state.dock.follow).into()),
+            Tab::Follow => {
+                Self::Follow(follow::view_model::view(shown, state.workspace.follow).into())
+            }
             Tab::SpaceTime => {
                 Self::SpaceTime(spacetime::view_model::diagram(branches, state).into())
             }

@@ -37,7 +37,7 @@ fn answered(amount: u64) -> Bank {
 
 fn whole() -> UiState {
     let mut state = UiState::default();
-    state.dock.axis = View::Whole;
+    state.workspace.axis = View::Whole;
     state
 }
 
@@ -56,14 +56,14 @@ fn follow_marks_refused_and_pending_payments() {
     let mut text = String::new();
     for bank in [answered(10), answered(150), answered(500), paying(10, 50)] {
         let view = follow::view_model::view(bank.shown(), follow::FollowState::default());
-        let (request, chart) = (&view.requests[0], view.way.expect("it is followed"));
+        let (request, chart) = (&view.requests[0], view.waterfall.expect("it is followed"));
         let last =
             chart.rows.last().and_then(|row| row.bars.last()).map(|bar| bar.activity.class());
         let (glyph, commit) =
             (request.summary.status.glyph(), chart.committed.map(|(_, text)| text));
         text += &format!(
             "{glyph:?} {}; {commit:?}; {last:?}; {}\n",
-            request.what, chart.is_refused_at_once
+            request.operation, chart.is_refused_at_once
         );
     }
     expect![[r#"
@@ -77,7 +77,7 @@ fn follow_marks_refused_and_pending_payments() {
 #[test]
 fn the_path_of_a_payment_without_a_block_ends_with_its_answer() {
     let rows = |bank: &Bank| {
-        let chart = follow::view_model::view(bank.shown(), Default::default()).way.unwrap();
+        let chart = follow::view_model::view(bank.shown(), Default::default()).waterfall.unwrap();
         chart.rows.into_iter().map(|row| (row.name, row.took)).collect::<Vec<_>>()
     };
     let soon = rows(&answered(500));
@@ -114,7 +114,8 @@ fn no_moment_of_a_refused_payment_looks_paid() {
             let lines = ledger::ledger(&bank, BlocksPane::default(), None).lines;
             let mut cells = lines.iter().flat_map(|line| &line.cells);
             assert!(cells.all(|(_, cell)| !cell.contains("payment-mark")), "Ledger after {ms} ms");
-            let chart = follow::view_model::view(bank.shown(), Default::default()).way.unwrap();
+            let chart =
+                follow::view_model::view(bank.shown(), Default::default()).waterfall.unwrap();
             assert!(chart.committed.is_none_or(|(_, text)| text.starts_with("refusal")));
             assert!(
                 chart
@@ -186,9 +187,9 @@ fn the_log_strikes_the_amount_and_gives_the_reason() {
     let mut text = String::new();
     for amount in [10, 150, 500] {
         let lines = log::log(answered(amount).shown(), &UiState::default()).lines;
-        for line in lines.into_iter().filter(|line| line.who == "Alice") {
-            let struck = line.struck.map(|range| line.what[range].to_owned());
-            text += &format!("{} {struck:?} {}\n", line.is_refusal, line.what);
+        for line in lines.into_iter().filter(|line| line.source == "Alice") {
+            let struck = line.struck.map(|range| line.text[range].to_owned());
+            text += &format!("{} {struck:?} {}\n", line.is_refusal, line.text);
         }
     }
     expect![[r#"
@@ -209,7 +210,7 @@ fn charts_count_a_refusal_apart_from_the_payments() {
         assert_eq!((view.refused(), is_paid), (refused, refused == 0));
         assert_eq!(inline_svg(&view.draw(SIZE, None)).contains(REFUSAL), refused > 0);
         let moment = Inspector::of_moment(&answered(amount), at(1_300));
-        assert_eq!(moment.say.contains("refused"), refused > 0, "{}", moment.say);
+        assert_eq!(moment.explanation.contains("refused"), refused > 0, "{}", moment.explanation);
     }
 }
 
@@ -220,7 +221,7 @@ fn the_inspector_and_why_give_the_status() {
         let id = bank.shown().world().clients().next().unwrap().requests()[0].request.id;
         let inspector = inspect(&bank, Some(Selection::Request(id)), None);
         assert_eq!(inspect(&bank, None, Some(Question::Request(id))).request, inspector.request);
-        text += &format!("{} | {}\n", inspector.request.unwrap().text(), inspector.say);
+        text += &format!("{} | {}\n", inspector.request.unwrap().text(), inspector.explanation);
     }
     expect![[r#"
         10 to Bob, paid | Alice paid Bob 10. A leader committed it in block 2.
@@ -243,7 +244,7 @@ fn a_refusing_reply_is_marked_in_flight_and_afterwards() {
         assert_eq!(reply.name, "refusal");
         for expected in [REFUSED, "refusal"] {
             let inspector = inspect(&bank, Some(Selection::Message(reply.id)), None);
-            assert!(inspector.say.contains(expected), "{}", inspector.say);
+            assert!(inspector.explanation.contains(expected), "{}", inspector.explanation);
             let glyph = inspector.request.map(|request| request.status.glyph());
             assert_eq!(glyph, Some(Glyph::Refused));
             advance(&mut bank, 100);
@@ -262,7 +263,8 @@ fn branches_differ_by_a_refusal() {
         advance(&mut bank, 300);
         bank.compare(main);
         let rows = Comparison::of(&bank).expect("two are shown").rows;
-        let row = rows.iter().find(|row| row.what == "Alice’s last refusal").expect("it is listed");
+        let row =
+            rows.iter().find(|row| row.label == "Alice’s last refusal").expect("it is listed");
         assert_eq!(row.values, ["–".to_owned(), format!("{amount} to Bob, {REFUSED}")]);
         let status = row.requests[1].map(|request| request.status);
         assert_eq!(status, Some(RequestStatus::Refused("insufficient funds")));

@@ -23,7 +23,7 @@ pub fn sentence(property: Property) -> &'static str {
             "A payment goes through only if the account has the money, and then it always does."
         }
         Property::ExactlyOnce => "However often a payment is sent, the money moves once.",
-        Property::AcknowledgedStays => {
+        Property::DurableReplies => {
             "What the bank has told a client about a payment never changes."
         }
         Property::ReplicaAgreement => {
@@ -33,7 +33,7 @@ pub fn sentence(property: Property) -> &'static str {
             "Clients can’t tell the servers from a single one that’s always up to date."
         }
         Property::OneVote => "A server votes at most once a term, even if it crashes in between.",
-        Property::NothingGoesBack => {
+        Property::MonotonicTermsAndIndexes => {
             "A running server never goes back to an older term or takes back a committed block."
         }
         Property::OrderedHeights => {

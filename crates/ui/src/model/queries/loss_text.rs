@@ -1,6 +1,6 @@
 //! Words a [`Loss`], for the alarm, the attacks, the challenge, the tracker and the cards.
 
-use crate::model::standing::{Loss, LossKind, Losses, Promise};
+use crate::model::standing::{Loss, LossKind, Losses, Expected};
 use crate::text::prose::{block, count_in_words};
 use raftbank_text::thousands;
 
@@ -8,7 +8,7 @@ impl Loss {
     /// Says in a few words what became of the payment.
     pub(crate) fn status(&self) -> &'static str {
         match self.kind {
-            _ if self.payment.promise == Promise::Refused => "refused, then paid",
+            _ if self.payment.expected == Expected::Refused => "refused, then paid",
             _ if self.is_repeated() => "paid twice",
             _ if self.is_overcharge() => "overpaid",
             LossKind::Moved(1..) => "underpaid",
@@ -22,7 +22,7 @@ impl Loss {
         let (payer, payee) = (payment.id.client, payment.to);
         let (sent, lost) = (thousands(payment.amount), thousands(self.amount()));
         match self.kind {
-            LossKind::Moved(_) if payment.promise == Promise::Refused => {
+            LossKind::Moved(_) if payment.expected == Expected::Refused => {
                 format!("{payer} was charged {lost} for a payment that was reported as refused.")
             }
             LossKind::Moved(moved @ 1..) => {
@@ -49,7 +49,7 @@ impl Loss {
 
     /// Says what the payment was known to be, before it was lost.
     pub(crate) fn evidence(&self) -> &'static str {
-        if matches!(self.payment.promise, Promise::Paid(_)) {
+        if matches!(self.payment.expected, Expected::Paid(_)) {
             "reported as paid"
         } else {
             "committed"

@@ -41,7 +41,7 @@ pub(crate) use awaited::Awaited;
 pub(crate) use chain::{BankChain, can_extend, is_paid_in, newest_committed, paid};
 pub(crate) use headline::{Absence, Claim, Headline, Spoiled};
 pub(crate) use leader::{Contacts, Needs, leader, leader_in};
-pub(crate) use money::{Loss, LossKind, Losses, Promise, violation_about_money};
+pub(crate) use money::{Expected, Loss, LossKind, Losses, violation_about_money};
 
 use raftbank_bank::base::Membership;
 use raftbank_bank::server::Server;

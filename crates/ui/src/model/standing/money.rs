@@ -43,12 +43,12 @@ pub(crate) struct Payment {
     pub id: RequestId,
     pub to: AccountId,
     pub amount: u64,
-    pub promise: Promise,
+    pub expected: Expected,
 }
 
 /// The evidence of what should have become of a payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Promise {
+pub(crate) enum Expected {
     /// Its client was told that it is paid in the block at this index.
     Paid(Index),
     /// A server has committed it at this index. Unlike a reply, this evidence survives a reload.
@@ -112,7 +112,7 @@ impl Loss {
 /// Returns the checkers' first report that a payment was repeated, or has left the chain.
 pub(crate) fn violation_about_money(simulation: &Simulation) -> Option<&Violation> {
     let is_about_money = |found: &&Violation| {
-        matches!(found.property, Property::ExactlyOnce | Property::AcknowledgedStays)
+        matches!(found.property, Property::ExactlyOnce | Property::DurableReplies)
     };
     simulation.checkers().violations().filter(is_about_money).min_by_key(|found| found.event)
 }
@@ -193,12 +193,12 @@ impl<'a> Audit<'a> {
         let is_shared = |block: &&Block| !differ(Some(block), self.chain.block(block.height()));
         let others = held.chain([seen]).flat_map(|blocks| blocks.into_iter().skip_while(is_shared));
         let payments = others.flat_map(|block| {
-            let promise = Promise::Committed(block.height());
+            let expected = Expected::Committed(block.height());
             paid(block).map(move |paid| Payment {
                 id: paid.id,
                 to: paid.to,
                 amount: paid.amount,
-                promise,
+                expected,
             })
         });
         payments.collect()
@@ -208,25 +208,25 @@ impl<'a> Audit<'a> {
 impl Payment {
     fn of(state: &RequestState) -> Option<Self> {
         let Operation::Transfer { to, amount } = state.request.operation else { return None };
-        let promise = match state.status {
-            Status::Done { verdict: Verdict::Committed { height }, .. } => Promise::Paid(height),
-            Status::Done { verdict: Verdict::Refused { .. }, .. } => Promise::Refused,
-            _ => Promise::AtMostOnce,
+        let expected = match state.status {
+            Status::Done { verdict: Verdict::Committed { height }, .. } => Expected::Paid(height),
+            Status::Done { verdict: Verdict::Refused { .. }, .. } => Expected::Refused,
+            _ => Expected::AtMostOnce,
         };
-        Some(Self { id: state.request.id, to, amount, promise })
+        Some(Self { id: state.request.id, to, amount, expected })
     }
 
     /// Returns the index of the block that must have it.
     pub(crate) fn index(&self) -> Option<Index> {
-        match self.promise {
-            Promise::Paid(index) | Promise::Committed(index) => Some(index),
-            Promise::Refused | Promise::AtMostOnce => None,
+        match self.expected {
+            Expected::Paid(index) | Expected::Committed(index) => Some(index),
+            Expected::Refused | Expected::AtMostOnce => None,
         }
     }
 
     /// Returns the most that it may move.
     fn due(&self) -> u64 {
-        if self.promise == Promise::Refused { 0 } else { self.amount }
+        if self.expected == Expected::Refused { 0 } else { self.amount }
     }
 
     fn moved_in(&self, block: &Block) -> u64 {

@@ -67,13 +67,13 @@ impl Controller {
         match command {
             // These stand for other commands.
             Command::All(commands) => return Sequel::Commands(commands),
-            Command::Press(shortcut, server) => {
+            Command::Shortcut(shortcut, server) => {
                 if let Some(command) = self.command_for(shortcut, server) {
                     return Sequel::Commands(vec![command]);
                 }
             }
             // The driver has already turned the gesture into a selection or into actions.
-            Command::Stage(_) => {}
+            Command::Diagram(_) => {}
 
             // These change what is selected, open or laid out. Escape closes the Tamper panel as
             // its own button does.
@@ -87,16 +87,16 @@ impl Controller {
             Command::Blocks(index) => self.screen.state.blocks_to = index,
             Command::Why(question) => self.screen.state.why = question,
             Command::Explain(is_shown) => self.screen.state.is_explaining = is_shown,
-            Command::Work(is_open) => self.show_workspace(is_open),
+            Command::ShowWorkspace(is_open) => self.show_workspace(is_open),
             Command::SearchLog(query) => self.search_log(query),
             // Panning sends many commands, and affects only the open views.
-            Command::Dock(command @ WorkspaceCommand::Axis(AxisCommand::Show(_))) => {
+            Command::Workspace(command @ WorkspaceCommand::Axis(AxisCommand::Show(_))) => {
                 self.workspace_command(command);
                 return Sequel::RefreshTimeViews;
             }
-            Command::Dock(command) => self.workspace_command(command),
+            Command::Workspace(command) => self.workspace_command(command),
             Command::Strip(command) => self.strip_command(command),
-            Command::HearPromise(event) => self.screen.narrator.dismiss(event),
+            Command::DismissAlarm(event) => self.screen.narrator.dismiss(event),
             Command::ShowAlarm => {
                 self.screen.shows_evidence = true;
                 self.screen.narrator.bring_back();
@@ -110,7 +110,7 @@ impl Controller {
             Command::Resized => self.measure_window(),
 
             // These move through time, or change how fast it passes.
-            Command::Play(true) | Command::Step | Command::Beat | Command::Story(_)
+            Command::Play(true) | Command::Step | Command::PlayToNextMark | Command::Lesson(_)
                 if self.waits_for_student() =>
             {
                 self.remind_of_student()
@@ -123,9 +123,9 @@ impl Controller {
             Command::Play(true) => self.resume(),
             Command::Play(false) => self.play(false),
             Command::Step => self.step_to_next_event(),
-            Command::Beat => self.play_to_next_event(),
+            Command::PlayToNextMark => self.play_to_next_event(),
             Command::Speed(index) => self.set_speed(Speed::fixed(index)),
-            Command::SlowDown(is_on) => self.set_auto_speed(is_on),
+            Command::AutoSpeed(is_on) => self.set_auto_speed(is_on),
             Command::Travel(travel) => self.travel(travel),
             Command::Jump(event) => self.jump_to_event(event),
 
@@ -136,7 +136,7 @@ impl Controller {
             Command::Rejoin(server) => self.rejoin(server),
             Command::Tamper(command) => self.tamper_by_hand(command),
             Command::PlayLogs(start) => self.play_logs(*start),
-            Command::Abandon => self.cancel_loading(),
+            Command::CancelLoading => self.cancel_loading(),
             Command::Return => self.leave(was_racing),
             Command::Reset { seed } => self.execute_in_session(SessionCommand::StartAgain { seed }),
             Command::ResetWith(config) => {
@@ -146,7 +146,7 @@ impl Controller {
             Command::Undo => self.execute_in_session(SessionCommand::Undo),
             Command::Adopt => self.execute_in_session(SessionCommand::Adopt),
             Command::StartAnew => self.execute_in_session(SessionCommand::StartFirstBank),
-            Command::KeepAgain => self.execute_in_session(SessionCommand::Save),
+            Command::RetrySaving => self.execute_in_session(SessionCommand::Save),
             Command::Banks(command) => self.execute_in_session(SessionCommand::Banks(command)),
 
             // These belong to a panel, a tool, a lesson, Compare or *Find a failure*.
@@ -162,7 +162,7 @@ impl Controller {
                     self.execute_in_session(SessionCommand::List);
                 }
             }
-            Command::OwnRaft => self.show_tool(Some(Tool::LogViewer)),
+            Command::LogViewer => self.show_tool(Some(Tool::LogViewer)),
             Command::Grade => self.show_tool(Some(Tool::Grade(GRADE.into()))),
             Command::Race(pairs) => self.show_tool(Some(Tool::Race(pairs.unwrap_or(RACE.into())))),
             Command::Change(script) => {
@@ -173,13 +173,13 @@ impl Controller {
                 self.screen.state.panel = None
             }
             Command::Learn => self.open_learn(),
-            Command::Lesson(name) => self.begin_lesson(name),
+            Command::OpenLesson(name) => self.begin_lesson(name),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
-            Command::Story(LessonCommand::Again) if self.session.run.kind.is_payments() => {
+            Command::Lesson(LessonCommand::Again) if self.session.run.kind.is_payments() => {
                 self.watch_payments();
             }
-            Command::Story(LessonCommand::Free) if self.is_guided() => self.leave_guide(),
-            Command::Story(command) => self.lesson_command(command),
+            Command::Lesson(LessonCommand::Free) if self.is_guided() => self.leave_guide(),
+            Command::Lesson(command) => self.lesson_command(command),
             Command::ShowText => self.show_text(),
             Command::EditLesson => self.edit_lesson(),
             Command::Compare(command) => self.compare_command(command),
@@ -217,7 +217,7 @@ impl Controller {
     }
 
     fn search_log(&mut self, query: Query) {
-        self.screen.state.dock.query = query;
+        self.screen.state.workspace.query = query;
         self.workspace_command(WorkspaceCommand::Open(Tab::Log));
     }
 

@@ -128,7 +128,7 @@ impl Controller {
             platform,
         };
         let views = controller.platform.storage_get(workspace::VIEWS_KEY).unwrap_or_default();
-        controller.screen.state.dock.open = OpenViews::named(&views);
+        controller.screen.state.workspace.open = OpenViews::named(&views);
         controller.sync_homework();
         controller.measure_window();
         controller

@@ -128,7 +128,7 @@ impl Controller {
     /// Builds the page, as of the last [`update`](Self::update).
     pub(crate) fn page(&self) -> PageModel {
         let state = &self.screen.state;
-        let open = if state.shows_workspace { state.dock.open.shown() } else { Vec::new() };
+        let open = if state.shows_workspace { state.workspace.open.shown() } else { Vec::new() };
         self.page_with(Details {
             inspector: self.inspector(),
             strip: self.strip().map(Rc::new),

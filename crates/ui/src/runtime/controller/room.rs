@@ -63,18 +63,18 @@ impl Room {
             | Resized
             | Compare(CompareCommand::Resize(_))
             | Strip(StripCommand::Resize(..))
-            | Dock(WorkspaceCommand::Resize(..))
+            | Workspace(WorkspaceCommand::Resize(..))
             | OfferNewVersion
             | Leave => return None,
 
             // A gesture has taken effect before its command arrives, so any notice is its own.
-            Stage(_) => Self { ends_notice: false, ..Self::BANK },
+            Diagram(_) => Self { ends_notice: false, ..Self::BANK },
             // A key may refer to the server whose menu is open.
-            Press(..) => Self { closes_server_menu: false, ..Self::BANK },
+            Shortcut(..) => Self { closes_server_menu: false, ..Self::BANK },
             Dismiss(position) => Self { ends_rescue: *position == rescue::POSITION, ..Self::BANK },
-            Lesson(_) | Scenario(_) | Import(_) => Self { opens_run: true, ..Self::BANK },
+            OpenLesson(_) | Scenario(_) | Import(_) => Self { opens_run: true, ..Self::BANK },
 
-            Show(None) | Lab(_) | Change(_) | Grade | OwnRaft | Race(_) | AddressChanged
+            Show(None) | Lab(_) | Change(_) | Grade | LogViewer | Race(_) | AddressChanged
             | Print(_) => Self::ANYWHERE,
             Show(Some(Panel::Menu)) => Self { needs_sheet: true, ..Self::ANYWHERE },
             Show(Some(Panel::Share)) => {
@@ -85,31 +85,35 @@ impl Room {
             Show(Some(_)) | Select(Some(_)) | Why(Some(_)) | Tamper(TamperCommand::Begin(..)) => {
                 Self::SIDEBAR
             }
-            Work(true) => Self { needs_sheet: true, ..Self::CLUSTER },
-            Dock(_) | SearchLog(_) | Search(_) | Display(self::Display::Lecture) => Self::CLUSTER,
+            ShowWorkspace(true) => Self { needs_sheet: true, ..Self::CLUSTER },
+            Workspace(_) | SearchLog(_) | Search(_) | Display(self::Display::Lecture) => {
+                Self::CLUSTER
+            }
 
             // An action's result depends on the selection, so `press` makes room for that.
             Act(_) | All(_) | Rejoin(_) | NextAttack | Tamper(_) | ServerMenu(_) | Pay(_) => {
                 Self::BANK
             }
-            Play(_) | Step | Beat | Travel(_) | Jump(_) | Speed(_) | SlowDown(_) => Self::BANK,
-            Select(None) | Why(None) | Work(false) | Explain(_) | Blocks(_) | Strip(_)
-            | Display(_) | HearPromise(_) | ShowAlarm | CheckLie(_) | CloseReceipt => Self::BANK,
+            Play(_) | Step | PlayToNextMark | Travel(_) | Jump(_) | Speed(_) | AutoSpeed(_) => {
+                Self::BANK
+            }
+            Select(None) | Why(None) | ShowWorkspace(false) | Explain(_) | Blocks(_) | Strip(_)
+            | Display(_) | DismissAlarm(_) | ShowAlarm | CheckLie(_) | CloseReceipt => Self::BANK,
             Reset { .. }
             | ResetWith(_)
             | Rules(_)
             | Settings(_)
             | Undo
             | PlayLogs(_)
-            | Abandon
+            | CancelLoading
             | Return
             | Adopt
             | StartAnew
-            | KeepAgain
+            | RetrySaving
             | Banks(_)
             | Reload
             | LoadNewVersion => Self::BANK,
-            Learn | Story(_) | ShowText | EditLesson | Compare(_) | HandIn(_) | Workbook(_) => {
+            Learn | Lesson(_) | ShowText | EditLesson | Compare(_) | HandIn(_) | Workbook(_) => {
                 Self::BANK
             }
             ChooseFile | Download(_) | EditShare(_) | CopyShared | SendLink | Deliver(_) => {

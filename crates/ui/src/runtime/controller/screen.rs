@@ -104,7 +104,7 @@ impl Controller {
         match selection {
             Some(Selection::Server(_)) => self.screen.state.blocks_to = None,
             Some(Selection::Request(id)) => {
-                self.screen.state.dock.follow.request = Some(id);
+                self.screen.state.workspace.follow.request = Some(id);
                 self.screen.follower.follow(id, self.session.run.branches.shown().world());
             }
             // Follow the block's first payment.
@@ -113,7 +113,7 @@ impl Controller {
                 let block = server.and_then(|server| server.block_at(index));
                 let payment = block.and_then(|block| block.body().transactions.first());
                 let request = payment.map(|payment| payment.id);
-                self.screen.state.dock.follow.request = request;
+                self.screen.state.workspace.follow.request = request;
             }
             _ => {}
         }
@@ -130,7 +130,7 @@ impl Controller {
 
     /// Whether this is the full page on a narrow screen.
     pub(crate) fn is_narrow(&self) -> bool {
-        self.screen.state.form == ScreenSize::Narrow && self.screen.display == Display::Page
+        self.screen.state.screen_size == ScreenSize::Narrow && self.screen.display == Display::Page
     }
 
     /// Closes the open client card on a phone, where it covers the sidebar.
@@ -204,13 +204,13 @@ impl Controller {
     /// Takes on a display mode, and the size class that goes with it.
     pub(crate) fn lay_out_for(&mut self, display: Display) {
         self.screen.display = display;
-        self.screen.state.form = self.platform.screen_size(display);
+        self.screen.state.screen_size = self.platform.screen_size(display);
     }
 
     pub(super) fn measure_window(&mut self) {
         // The menu was placed for the window's old size.
         self.screen.server_menu = None;
         self.lay_out_for(self.screen.display);
-        self.screen.state.dock.open.room = self.platform.max_open_views();
+        self.screen.state.workspace.open.room = self.platform.max_open_views();
     }
 }

@@ -153,8 +153,8 @@ impl Controller {
         timeline.runs = tabs.collect();
         let steps = self.shown_replay().into_iter().flat_map(|replayed| replayed.view.steps.iter());
         let taken = steps.zip(1..).filter(|(step, _)| !step.is_skipped);
-        timeline.film.pins =
-            taken.map(|(step, number)| (timeline.film.place(step.at), number)).collect();
+        timeline.track.pins =
+            taken.map(|(step, number)| (timeline.track.place(step.at), number)).collect();
         timeline
     }
 }

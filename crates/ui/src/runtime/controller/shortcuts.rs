@@ -51,13 +51,13 @@ impl Controller {
             Shortcut::Isolate => self.server_command(server_actions::isolation)?,
             Shortcut::Why if self.can_explain() => Command::Explain(true),
             Shortcut::Why => Command::Why(Some(self.question())),
-            Shortcut::Workspace => Command::Work(!self.screen.state.shows_workspace),
-            Shortcut::Log => Command::Dock(WorkspaceCommand::Open(Tab::Log)),
+            Shortcut::Workspace => Command::ShowWorkspace(!self.screen.state.shows_workspace),
+            Shortcut::Log => Command::Workspace(WorkspaceCommand::Open(Tab::Log)),
             Shortcut::Back => self.back_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
-            Shortcut::Beat => Command::Beat,
-            Shortcut::BeatBack if self.lesson().is_some() => Command::Story(LessonCommand::Back),
-            Shortcut::BeatBack => Command::Travel(Travel::PreviousMark),
+            Shortcut::PlayToNextMark => Command::PlayToNextMark,
+            Shortcut::BackToMark if self.lesson().is_some() => Command::Lesson(LessonCommand::Back),
+            Shortcut::BackToMark => Command::Travel(Travel::PreviousMark),
             // The app opens the palette itself.
             Shortcut::Find => return None,
         })
@@ -67,7 +67,7 @@ impl Controller {
     pub(crate) fn answer_for(&self, press: Press) -> Option<Command> {
         let option = press.option()?;
         let is_offered = option < self.projected_options()? && self.is_asking();
-        is_offered.then_some(Command::Story(LessonCommand::Answer(option)))
+        is_offered.then_some(Command::Lesson(LessonCommand::Answer(option)))
     }
 
     /// Counts the options of the question that the projector shows, if it shows one.
@@ -130,7 +130,7 @@ impl Controller {
             () if state.selection.is_some() || self.screen.shows_ending => Command::Select(None),
             () if self.screen.state.is_explaining => Command::Explain(false),
             () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
-            () if state.shows_workspace => Command::Work(false),
+            () if state.shows_workspace => Command::ShowWorkspace(false),
             () if self.search_view().is_some() => Command::Search(SearchCommand::Close),
             () => return None,
         })

@@ -144,7 +144,7 @@ impl Controller {
     fn panel_contents(&self) -> Option<OpenPanel> {
         Some(match self.screen.state.panel? {
             Panel::Banks => OpenPanel::Banks(Rc::new(self.bank_list())),
-            Panel::ThisRun | Panel::Members | Panel::Network | Panel::Timing | Panel::Rules => {
+            Panel::Settings | Panel::Members | Panel::Network | Panel::Timing | Panel::Rules => {
                 OpenPanel::Settings(Rc::new(self.settings_view()?))
             }
             Panel::HandIn => OpenPanel::HandIn(self.screen.state.hand_in.clone()?),

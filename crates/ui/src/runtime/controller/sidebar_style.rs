@@ -166,14 +166,14 @@ impl TrackerRoom {
         };
         let has_news = bank.news.is_some() && !bank.why.is_open;
         let has_reason = has_news || bank.why.is_open;
-        let has_way_out = bank.way_out.as_ref().is_some_and(|way| way.command.is_some());
+        let has_remedy = bank.remedy.as_ref().is_some_and(|way| way.command.is_some());
         let has_frame = bank.title.tone != Tone::Live || !bank.footer.is_empty();
         let is_empty = page.tracker.request.is_none();
 
         // After a power cut there is news, and the attack's result needs the tracker's room.
         Some(if has_reason && is_empty || has_news && has_results(page) {
             Self::Hidden
-        } else if has_reason || has_way_out || has_frame || page.notice.is_some() {
+        } else if has_reason || has_remedy || has_frame || page.notice.is_some() {
             Self::OneRow
         } else {
             Self::Rows

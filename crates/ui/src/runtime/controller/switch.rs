@@ -102,7 +102,7 @@ impl Controller {
             _ => None,
         };
         let speed = self.session.run.speed.us_per_ms();
-        let look = InitialView { from: None, chosen, speed, caption };
-        Run { name, look, ..self.tip().to_run() }
+        let initial_view = InitialView { from: None, chosen, speed, caption };
+        Run { name, initial_view, ..self.tip().to_run() }
     }
 }

@@ -76,7 +76,7 @@ impl Controller {
         let state = &mut self.screen.state;
         state.paying = None;
         // On a phone, the workspace would hide the panel.
-        state.shows_workspace &= state.form != ScreenSize::Narrow;
+        state.shows_workspace &= state.screen_size != ScreenSize::Narrow;
         state.tampering = Some(Rc::new(edit));
     }
 

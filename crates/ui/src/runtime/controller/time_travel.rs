@@ -52,14 +52,14 @@ impl Controller {
                 self.show_error(compared);
                 self.sync_compared();
             }
-            Travel::View(id) | Travel::GoOn(id) => {
+            Travel::View(id) | Travel::MakeLive(id) => {
                 // Going on with the viewed branch stays at the same moment.
-                let goes_on = travel == Travel::GoOn(id);
+                let goes_on = travel == Travel::MakeLive(id);
                 if !goes_on || id != self.branches().viewed().id() {
                     self.pause_bounded_playback();
                 }
                 self.execute_in_session(if goes_on {
-                    SessionCommand::GoOn(id)
+                    SessionCommand::MakeLive(id)
                 } else {
                     SessionCommand::View(id)
                 });
@@ -116,7 +116,7 @@ impl Controller {
         self.session.run.seeking = None;
         self.session.run.branches.back_to_now();
         self.screen.state.jumped = None;
-        let axis = &mut self.screen.state.dock.axis;
+        let axis = &mut self.screen.state.workspace.axis;
         *axis = axis.following();
         self.reset_after_jump();
         self.sync_compared();

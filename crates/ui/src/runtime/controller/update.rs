@@ -62,6 +62,7 @@ impl Controller {
         // The diagram keeps its layout while an alarm or a notice replaces the lesson's text.
         emphasis.is_about_raft = self.session.run.kind.is_about_raft();
         let spotlight = step.map(|step| step.spotlight.clone()).unwrap_or_default();
-        std::mem::replace(&mut emphasis.lit, spotlight) != emphasis.lit || has_other_target
+        std::mem::replace(&mut emphasis.highlighted, spotlight) != emphasis.highlighted
+            || has_other_target
     }
 }

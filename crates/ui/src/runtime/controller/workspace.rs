@@ -1,5 +1,5 @@
 //! Executes the commands of the workspace, the tabbed area of detailed views, and opens the views
-//! that lessons ask for. Its state is in `state.dock`.
+//! that lessons ask for. Its state is in `state.workspace`.
 
 use super::Controller;
 use crate::features::lesson::step_view::workspace_view;
@@ -24,30 +24,32 @@ impl Controller {
         match command {
             // The choice of views is remembered for the next visit.
             WorkspaceCommand::Open(tab) => {
-                let workspace = &mut self.screen.state.dock;
+                let workspace = &mut self.screen.state.workspace;
                 workspace.open.show(tab);
                 self.platform.storage_set(VIEWS_KEY, &workspace.open.names());
                 self.screen.state.shows_workspace = true;
             }
             WorkspaceCommand::Toggle(tab) => {
-                let workspace = &mut self.screen.state.dock;
+                let workspace = &mut self.screen.state.workspace;
                 workspace.open.toggle(tab);
                 self.platform.storage_set(VIEWS_KEY, &workspace.open.names());
             }
             WorkspaceCommand::Query(edit) => {
-                self.screen.state.dock.query.edit(edit);
+                self.screen.state.workspace.query.edit(edit);
                 // A new search of the log ends the highlight of the event that was jumped to.
                 self.screen.state.jumped = None;
             }
             WorkspaceCommand::Show(tab, position) => self.blocks_pane(tab).position = position,
             WorkspaceCommand::Resize(tab, size) => self.blocks_pane(tab).size = size,
             WorkspaceCommand::Find(text) => self.find_block(&text),
-            WorkspaceCommand::Follow(follow) => self.screen.state.dock.follow = follow,
+            WorkspaceCommand::Follow(follow) => self.screen.state.workspace.follow = follow,
             WorkspaceCommand::Jump(event) => self.seek_to_event(event),
-            WorkspaceCommand::Axis(AxisCommand::Show(view)) => self.screen.state.dock.axis = view,
+            WorkspaceCommand::Axis(AxisCommand::Show(view)) => {
+                self.screen.state.workspace.axis = view
+            }
             WorkspaceCommand::Axis(AxisCommand::Press(target)) => self.select_target(target),
             WorkspaceCommand::ToggleMessages(kind) => {
-                let hidden = &mut self.screen.state.dock.hidden_messages[kind as usize];
+                let hidden = &mut self.screen.state.workspace.hidden_messages[kind as usize];
                 *hidden = !*hidden;
             }
         }
@@ -60,25 +62,25 @@ impl Controller {
         let is_projector = self.screen.display == Display::Lecture;
         let player = if is_projector { None } else { self.followed_lesson() };
         let step = player.and_then(|player| {
-            Some((player.step_index(), workspace_view(player, self.screen.state.form)?))
+            Some((player.step_index(), workspace_view(player, self.screen.state.screen_size)?))
         });
         // Open the Ledger for the lab's logs, because the diagram fits only a few entries.
         let is_from_lab = self.session.run.kind.is_from(Origin::Lab);
         let state = &mut self.screen.state;
-        let has_room = state.form == ScreenSize::Wide;
+        let has_room = state.screen_size == ScreenSize::Wide;
         let step = step.or((is_from_lab && has_room).then_some((0, Tab::Ledger)));
-        self.screen.step_view.follow(step, &mut state.shows_workspace, &mut state.dock.open)
+        self.screen.step_view.follow(step, &mut state.shows_workspace, &mut state.workspace.open)
     }
 
     fn blocks_pane(&mut self, tab: Tab) -> &mut BlocksPane {
-        let workspace = &mut self.screen.state.dock;
+        let workspace = &mut self.screen.state.workspace;
         if tab == Tab::Ledger { &mut workspace.ledger } else { &mut workspace.chain }
     }
 
     fn find_block(&mut self, text: &str) {
-        let before = &self.screen.state.dock.search;
+        let before = &self.screen.state.workspace.search;
         let (search, found) = chain::search::find(&self.session.run.branches, text, before);
-        self.screen.state.dock.search = search;
+        self.screen.state.workspace.search = search;
         // Do what a click on the block would: select it, or ask "Why?" about it.
         match found.map(|block| block.select()) {
             Some(Command::Select(selection)) => self.select(selection),
@@ -90,7 +92,7 @@ impl Controller {
     /// Scrolls Ledger and Chain to a block that is about to be selected, unless it is visible.
     pub(super) fn reveal_block(&mut self, index: Index) {
         for view in &self.screen.drawn.views {
-            let workspace = &mut self.screen.state.dock;
+            let workspace = &mut self.screen.state.workspace;
             match view {
                 ViewModel::Ledger(ledger) => {
                     workspace.ledger.position = ledger.heights.position_for(index.0);

@@ -10,7 +10,7 @@ impl Driver {
     pub(super) fn dispatch(&mut self, command: Command, runtime: &Runtime) {
         // `Stage` is a click or a drag in the diagram. It is handled here, because only the painted
         // diagram knows what is under the pointer.
-        if let Command::Stage(gesture) = command
+        if let Command::Diagram(gesture) = command
             && self.handle_gesture(gesture) == Redraw::Diagram
         {
             return self.paint();

@@ -24,14 +24,14 @@ impl Driver {
     pub(super) fn download(&mut self, download: &Download, runtime: &Runtime) {
         let (name, text) = match download {
             Download::Run => return self.export(runtime),
-            Download::Drawing => return self.save_image(false, runtime),
-            Download::Photograph => return self.save_image(true, runtime),
+            Download::Svg => return self.save_image(false, runtime),
+            Download::Png => return self.save_image(true, runtime),
             Download::ServerLog(id) => {
-                let is_of_server = |event: &Event| event.what.server() == Some(*id);
+                let is_of_server = |event: &Event| event.kind.server() == Some(*id);
                 (format!("server_{id}.log"), log(self.controller.simulation(), is_of_server))
             }
             Download::ChannelLog => {
-                let is_message = |event: &Event| event.what.envelope().is_some();
+                let is_message = |event: &Event| event.kind.envelope().is_some();
                 ("channel.log".to_owned(), log(self.controller.simulation(), is_message))
             }
             Download::Persisted(id) => {

@@ -41,7 +41,7 @@ impl Platform for Browser {
 
     fn has_sidebar(&self) -> bool {
         let address = browser::address();
-        Display::of(&address) != Display::Embed || EmbedParts::of(&address) == EmbedParts::Story
+        Display::of(&address) != Display::Embed || EmbedParts::of(&address) == EmbedParts::Sidebar
     }
 
     fn is_storage_persistent(&self) -> bool {

@@ -94,7 +94,7 @@ impl Driver {
         match part {
             Part::View(index) => {
                 let state = &self.controller.screen.state;
-                let open = state.dock.open.shown();
+                let open = state.workspace.open.shown();
                 let Some((tab, view)) = open.get(index).zip(shown.details.views.get_mut(index))
                 else {
                     return;
@@ -146,7 +146,7 @@ impl Driver {
     pub(super) fn refresh_time_views(&mut self) {
         let Some(mut shown) = self.shown.as_deref().cloned() else { return };
         let state = &self.controller.screen.state;
-        for (tab, view) in state.dock.open.shown().into_iter().zip(&mut shown.details.views) {
+        for (tab, view) in state.workspace.open.shown().into_iter().zip(&mut shown.details.views) {
             if tab.is_along_time() {
                 *view = ViewModel::of(tab, self.controller.branches(), state);
             }

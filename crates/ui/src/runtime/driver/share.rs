@@ -92,11 +92,11 @@ impl Driver {
     fn begin_sharing(&self) -> Sharing {
         let run = self.controller.run_for_export();
         let name = run.name.clone().unwrap_or_default();
-        let caption = run.look.caption.clone().unwrap_or_default();
+        let caption = run.initial_view.caption.clone().unwrap_or_default();
         let mut options = ShareOptions { name, caption, ..ShareOptions::default() };
         if self.lesson_share().is_some() {
             // A lesson's text and buttons are in the sidebar.
-            options.beside = EmbedParts::Story;
+            options.beside = EmbedParts::Sidebar;
             (options.width, options.height) = LESSON_FRAME;
         }
         Sharing {
@@ -122,7 +122,7 @@ impl Driver {
     pub(super) fn share_view(&self, headline: &str) -> Option<Rc<Share>> {
         let sharing = self.sharing.as_ref()?;
         let state = &self.controller.screen.state;
-        let pane = (state.form == screen_size::ScreenSize::Wide).then_some(state.pane);
+        let pane = (state.screen_size == screen_size::ScreenSize::Wide).then_some(state.pane);
         let branches = self.controller.branches();
         let share = Share::of(&sharing.options, sharing.link.clone(), branches, headline, pane);
         let share = Share { is_copied: sharing.is_copied, ..share };

@@ -29,7 +29,7 @@ pub(crate) enum SessionCommand {
     List,
     Banks(BanksCommand),
     View(BranchId),
-    GoOn(BranchId),
+    MakeLive(BranchId),
     Delete(BranchId),
 }
 
@@ -72,7 +72,7 @@ impl Session {
             SessionCommand::List => self.refresh_listing(),
             SessionCommand::Banks(command) => self.execute_for_banks(command)?,
             SessionCommand::View(id) => self.run.branches.view(*id)?,
-            SessionCommand::GoOn(id) => self.go_on_with(*id, Change::Kept)?,
+            SessionCommand::MakeLive(id) => self.make_live(*id, Change::Kept)?,
             SessionCommand::Delete(id) => {
                 self.undo = Some(Undo::Dropped(Box::new(self.run.branches.remove(*id)?)));
             }
@@ -232,7 +232,7 @@ impl Session {
 
     /// Shows a branch alone, and makes it the live one. A branch of the user's own bank becomes a
     /// bank of its own.
-    pub(super) fn go_on_with(&mut self, id: BranchId, change: Change) -> Result<(), SessionError> {
+    pub(super) fn make_live(&mut self, id: BranchId, change: Change) -> Result<(), SessionError> {
         let branches = &mut self.run.branches;
         branches.compare(None)?;
         if branches.viewed().id() != id {

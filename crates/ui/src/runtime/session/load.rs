@@ -161,7 +161,7 @@ impl Load {
         }
 
         // The moment at which the run opens means something only in the original run.
-        let opens_at = if matches_original { self.run.look.from } else { None };
+        let opens_at = if matches_original { self.run.initial_view.from } else { None };
         self.phase = Phase::opening(whole, opens_at)?;
         Ok(())
     }
@@ -176,7 +176,7 @@ impl Load {
         run.entry.is_used = !self.run.actions.is_empty() || !self.run.disks.is_empty();
 
         // The actions after the opening moment are applied during playback.
-        let view = self.run.look;
+        let view = self.run.initial_view;
         run.script = Script::new(self.pending_actions, run.branches.viewed().id());
         run.arrival = Arrival { notice: self.note, selected: view.chosen, ..Arrival::default() };
 

@@ -108,7 +108,7 @@ impl Session {
                 self.begin_switch(Target::Run(run), Change::Returned);
             }
             Some(Undo::Switched { left: LeftBank::Branch(id), .. } | Undo::MadeLive(id)) => {
-                self.go_on_with(id, Change::Returned)?;
+                self.make_live(id, Change::Returned)?;
             }
             Some(Undo::Replaced(run)) => drop(self.switch_to(*run)),
             Some(Undo::Left(imported)) => self.suspended = Some(self.switch_to(*imported)),
@@ -126,7 +126,7 @@ impl Session {
         // The branch keeps its number if the name is taken.
         let _ = branches.rename(branch, "Without the repair");
         if branches.live().id() == repaired {
-            self.go_on_with(branch, Change::Returned)?;
+            self.make_live(branch, Change::Returned)?;
         }
         Ok(())
     }

@@ -135,7 +135,7 @@ fn coverage(Summary { checked, inferred, doubt, .. }: &Summary) -> String {
     // Messages can never show a term or a commit index that goes back, so that invariant is not
     // listed as lacking evidence.
     let raft = logs::Property::ALL.into_iter();
-    let raft = raft.filter(|property| *property != logs::Property::NothingGoesBack);
+    let raft = raft.filter(|property| *property != logs::Property::MonotonicTermsAndIndexes);
     let all = raft.map(Property::Raft).chain([Property::MajorityElects, Property::PreviousEntry]);
     let unchecked =
         all.filter(|property| !checked.is_empty() && !checked.contains(property)).collect();

@@ -29,8 +29,8 @@ struct Executed {
 }
 
 /// The block that an event is about.
-pub(super) fn of_event(what: &EventKind) -> Option<Block> {
-    let EventKind::Server(_, fact) = what else { return None };
+pub(super) fn of_event(kind: &EventKind) -> Option<Block> {
+    let EventKind::Server(_, fact) = kind else { return None };
     match fact {
         Fact::Mined { block, .. } | Fact::Appended(block) | Fact::Applied { block, .. } => {
             Some(of_chain(block))
@@ -53,8 +53,8 @@ fn of_chain(block: &chain::Block) -> Block {
 }
 
 /// The height that an event names without a block.
-pub(super) fn height_of(what: &EventKind) -> Option<u64> {
-    let EventKind::Server(_, fact) = what else { return None };
+pub(super) fn height_of(kind: &EventKind) -> Option<u64> {
+    let EventKind::Server(_, fact) = kind else { return None };
     match fact {
         Fact::MiningBegan { height, .. }
         | Fact::MiningDropped { height, .. }

@@ -24,8 +24,8 @@ pub(super) struct Client {
 }
 
 /// Returns the client data of an event, if it is a client event.
-pub(super) fn of_event(what: &EventKind) -> Option<Client> {
-    let EventKind::Client(_, event) = what else { return None };
+pub(super) fn of_event(kind: &EventKind) -> Option<Client> {
+    let EventKind::Client(_, event) = kind else { return None };
     let plain =
         |event, request, server| Client { event, request, server, operation: None, verdict: None };
     Some(match event {

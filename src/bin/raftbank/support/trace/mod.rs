@@ -58,22 +58,22 @@ fn line(event: &Event, simulation: &Simulation) -> Line {
         id: event.id.0,
         at_us: event.at.0,
         cause: event.cause.map(|cause| cause.0),
-        kind: kind(&event.what),
-        action: match &event.what {
+        kind: kind(&event.kind),
+        action: match &event.kind {
             EventKind::Acted(action) => Some(action.to_string()),
             _ => None,
         },
-        server: server_of(&event.what).map(|server| server::state(server, simulation)),
-        message: event.what.envelope().map(message::message),
-        block: block::of_event(&event.what),
-        height: block::height_of(&event.what),
-        client: client::of_event(&event.what),
-        text: event.what.to_string(),
+        server: server_of(&event.kind).map(|server| server::state(server, simulation)),
+        message: event.kind.envelope().map(message::message),
+        block: block::of_event(&event.kind),
+        height: block::height_of(&event.kind),
+        client: client::of_event(&event.kind),
+        text: event.kind.to_string(),
     }
 }
 
-fn kind(what: &EventKind) -> &'static str {
-    match what {
+fn kind(event: &EventKind) -> &'static str {
+    match event {
         EventKind::Acted(_) => "action",
         EventKind::Sent(_) => "sent",
         EventKind::Duplicated(_) => "duplicated",
@@ -122,11 +122,11 @@ fn fact_kind(fact: &Fact) -> &'static str {
 
 /// Returns the server that an event is about: the sender of a sent message, the receiver of a
 /// delivered one.
-fn server_of(what: &EventKind) -> Option<ServerId> {
-    let end = match what {
+fn server_of(event: &EventKind) -> Option<ServerId> {
+    let end = match event {
         EventKind::Sent(envelope) => envelope.from,
         EventKind::Arrived(envelope) => envelope.to,
-        _ => return what.server(),
+        _ => return event.server(),
     };
     match end {
         Endpoint::Server(server) => Some(server),

@@ -22,7 +22,7 @@ const CONSTANT: &str = "the printed term never changes, so it may be something e
 
 /// Discards a vote's term unless its candidate ran in it, because a voter may print its old term.
 pub(super) fn check_votes(lines: &mut Lines) {
-    let candidacy = |event: &Event| match event.what {
+    let candidacy = |event: &Event| match event.kind {
         EventKind::Timeout { term }
         | EventKind::Lead { term }
         | EventKind::Sent(Message { content: Content::Vote { term, .. }, .. }) => {
@@ -36,7 +36,7 @@ pub(super) fn check_votes(lines: &mut Lines) {
     }
     for (event, _) in prose(lines) {
         if let EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) =
-            &mut event.what
+            &mut event.kind
             && !candidates.contains(&(*term, *peer))
         {
             *term = 0;
@@ -69,7 +69,7 @@ fn free_text<'a>(lines: &'a Lines) -> impl Iterator<Item = (&'a Event, &'a Conte
 }
 
 fn is_start(event: &Event) -> bool {
-    matches!(event.what, EventKind::Start { .. })
+    matches!(event.kind, EventKind::Start { .. })
 }
 
 /// Whether two servers won the same term too far apart to have been in one election. Unless the
@@ -78,7 +78,7 @@ fn has_distant_rivals(lines: &Lines, is_one_test: bool) -> bool {
     let mut firsts = BTreeMap::new();
     let mut last_commit = 0;
     for (event, context) in free_text(lines) {
-        let term = match event.what {
+        let term = match event.kind {
             EventKind::Lead { term: term @ 1.. } => term,
             EventKind::Commit { index: 1.., .. } | EventKind::Apply { .. } if !is_one_test => {
                 last_commit = event.line;
@@ -111,7 +111,7 @@ fn looks_like_new_cluster(lines: &Lines) -> bool {
         let is_back = is_stated && term <= 1 && term < terms[own];
         terms[own] = terms[own].max(term);
         is_back
-            || match event.what {
+            || match event.kind {
                 EventKind::Lead { term: 1.. } => {
                     followed[own] = term;
                     term < std::mem::replace(&mut latest_led, term)
@@ -139,7 +139,7 @@ fn implies_several_terms(lines: &Lines) -> bool {
     let (mut leader, mut leaderships) = (None, 0);
     for (event, _) in free_text(lines) {
         let has_followed = &mut has_followed[event.server.index()];
-        match event.what {
+        match event.kind {
             EventKind::Lead { .. } => {
                 leaderships += usize::from(leader.replace(event.server) != Some(event.server));
             }

@@ -105,7 +105,7 @@ fn prose<'a>(lines: &'a mut Lines) -> impl Iterator<Item = (&'a mut Event, &'a m
 /// Downgrades an event to a note that keeps only its term.
 fn demote(event: &mut Event, context: &mut Context) {
     let term = context.own_term(event);
-    event.what = EventKind::Note;
+    event.kind = EventKind::Note;
     context.detail = (term > 0).then_some(Detail::Term(term));
 }
 
@@ -134,10 +134,10 @@ fn choose_unit(lines: &mut Lines) {
 /// Drops entry values that cannot be compared. Free text keeps only the values of its most frequent
 /// wording, and none if an exact format also gives values.
 fn keep_comparable_values(lines: &mut Lines) {
-    let wording = |event: &Event, context: &Context| match event.what {
+    let wording = |event: &Event, context: &Context| match event.kind {
         EventKind::Apply { value: Some(value), .. }
         | EventKind::Commit { value: Some(value), .. } => {
-            let is_apply = matches!(event.what, EventKind::Apply { .. });
+            let is_apply = matches!(event.kind, EventKind::Apply { .. });
             Some((!is_prose(context), is_apply, format::wording(value)))
         }
         _ => None,
@@ -150,7 +150,7 @@ fn keep_comparable_values(lines: &mut Lines) {
     for (event, context) in prose(lines) {
         if wording(event, context) != best.map(|(key, _)| key)
             && let EventKind::Apply { value, .. } | EventKind::Commit { value, .. } =
-                &mut event.what
+                &mut event.kind
         {
             *value = None;
         }
@@ -163,7 +163,7 @@ fn find_leaders(lines: &mut Lines) {
     use Content::Append;
 
     // If the program announces its wins clearly, ignore the lines that only resemble one.
-    let is_victory = |event: &Event| matches!(event.what, EventKind::Lead { .. });
+    let is_victory = |event: &Event| matches!(event.kind, EventKind::Lead { .. });
     if lines.iter().any(|(event, context)| is_victory(event) && !context.is_guess) {
         let vague = prose(lines).filter(|(event, context)| is_victory(event) && context.is_guess);
         vague.for_each(|(event, context)| demote(event, context));
@@ -171,12 +171,12 @@ fn find_leaders(lines: &mut Lines) {
 
     // For the terms without a win, look for a server that acts as leader.
     let victories = lines.iter().filter(|(event, _)| is_victory(event));
-    let mut terms: BTreeSet<u32> = victories.map(|(event, _)| event.what.term()).collect();
+    let mut terms: BTreeSet<u32> = victories.map(|(event, _)| event.kind.term()).collect();
     let (has_victories, lack_terms) = (!terms.is_empty(), terms.contains(&0));
     let mut is_leading = [false; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let is_leading = &mut is_leading[event.server.index()];
-        let term = match (event.what, context.detail) {
+        let term = match (event.kind, context.detail) {
             (_, Some(Detail::LeaderIs { leader, term })) if leader == event.server => term,
             (EventKind::Sent(Message { content: Append { term: term @ 1.., .. }, .. }), _) => term,
             // A follower's line names the leader, if no win does.
@@ -196,21 +196,21 @@ fn find_leaders(lines: &mut Lines) {
         // The first such line of a leadership becomes a guessed win. Later ones keep only their
         // term.
         let is_new = if term == 0 { !has_victories && !*is_leading } else { terms.insert(term) };
-        if is_new && !lack_terms && (!has_victories || event.what == EventKind::Note) {
-            event.what = EventKind::Lead { term };
+        if is_new && !lack_terms && (!has_victories || event.kind == EventKind::Note) {
+            event.kind = EventKind::Lead { term };
             context.detail = None;
             *is_leading = true;
             context.is_guess = true;
-        } else if event.what == EventKind::Note {
+        } else if event.kind == EventKind::Note {
             demote(event, context);
-        } else if matches!(event.what, EventKind::Commit { .. } | EventKind::Apply { .. }) {
+        } else if matches!(event.kind, EventKind::Commit { .. } | EventKind::Apply { .. }) {
             context.detail = Some(Detail::Term(term));
         }
     }
 }
 
 fn has_victories(lines: &Lines) -> bool {
-    lines.iter().any(|(event, _)| matches!(event.what, EventKind::Lead { .. }))
+    lines.iter().any(|(event, _)| matches!(event.kind, EventKind::Lead { .. }))
 }
 
 /// Drops duplicate wins. Many programs announce a win in several lines, or again with each late
@@ -219,7 +219,7 @@ fn drop_repeated_victories(lines: &mut Lines) {
     let mut led: BTreeMap<Server, (u32, bool)> = BTreeMap::new();
     let mut latest = None;
     for (event, context) in prose(lines) {
-        match event.what {
+        match event.kind {
             EventKind::Lead { term } => {
                 let is_latest = latest.replace(event.server) == Some(event.server);
                 // Without a term, a win is a repeat only if no other server won in between. A

@@ -22,7 +22,7 @@ pub(super) fn complete(lines: &mut Lines) {
 /// Returns the candidate or leader whose term an event carries, and that term.
 fn campaign(event: &Event) -> Option<(Server, u32)> {
     use Content::{Append, Grant, Vote};
-    let server = match event.what {
+    let server = match event.kind {
         EventKind::Lead { .. } => event.server,
         EventKind::Sent(Message { content: Vote { .. } | Append { .. }, .. }) => event.server,
         EventKind::Received(Message { content: Grant { .. }, .. }) => event.server,
@@ -30,23 +30,23 @@ fn campaign(event: &Event) -> Option<(Server, u32)> {
         EventKind::Received(Message { peer, content: Vote { .. } | Append { .. }, .. }) => peer,
         _ => return None,
     };
-    Some((server, event.what.term()))
+    Some((server, event.kind.term()))
 }
 
 /// Treats an election timeout as the start of an election, if no line announces elections.
 fn use_timeouts(lines: &mut Lines) {
     let has_candidacies =
-        lines.iter().any(|(event, _)| matches!(event.what, EventKind::Timeout { .. }));
+        lines.iter().any(|(event, _)| matches!(event.kind, EventKind::Timeout { .. }));
     let mut is_leading = [false; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let is_leading = &mut is_leading[event.server.index()];
-        match (event.what, context.detail) {
+        match (event.kind, context.detail) {
             (EventKind::Lead { .. }, _) => *is_leading = true,
             (EventKind::Follow { .. } | EventKind::Timeout { .. }, _) => *is_leading = false,
             // A leader's timer expires too, and is ignored.
             (_, Some(Detail::LostLeader { .. })) if *is_leading => context.detail = None,
             (_, Some(Detail::LostLeader { .. })) if !has_candidacies => {
-                event.what = EventKind::Timeout { term: 0 };
+                event.kind = EventKind::Timeout { term: 0 };
                 context.detail = None;
             }
             _ => {}
@@ -62,7 +62,7 @@ fn raise_old_terms(lines: &mut Lines) {
     let (mut old, mut new) = (0_usize, 0_usize);
     let mut printed = [None; MAX_SERVERS];
     for (event, context) in prose(lines) {
-        let shown = match event.what {
+        let shown = match event.kind {
             EventKind::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {
                 old += 1;
                 continue;
@@ -87,7 +87,7 @@ fn raise_old_terms(lines: &mut Lines) {
     let mut settled = [0; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let settled = &mut settled[event.server.index()];
-        match &mut event.what {
+        match &mut event.kind {
             EventKind::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {}
             EventKind::Timeout { term: term @ 1.. } if context.is_guess => {
                 // The term remains a guess unless the later lines confirmed the printed terms and
@@ -114,7 +114,7 @@ fn merge_candidacies(lines: &mut Lines) {
     let mut latest: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
     for offset in 0..lines.len() {
         let event = *lines[offset].0;
-        let (server, term) = match event.what {
+        let (server, term) = match event.kind {
             _ if !is_prose(lines[offset].1) => continue,
             EventKind::Timeout { term } => (event.server, term),
             EventKind::Follow { .. } | EventKind::Start { .. } => {
@@ -126,17 +126,17 @@ fn merge_candidacies(lines: &mut Lines) {
                 None => continue,
             },
         };
-        let is_candidacy = matches!(event.what, EventKind::Timeout { .. });
+        let is_candidacy = matches!(event.kind, EventKind::Timeout { .. });
         let latest = &mut latest[server.index()];
 
         // Of two announcements, keep the one with a term, or else the first. A message can supply a
         // missing term too.
-        match latest.map(|earlier| (earlier, lines[earlier].0.what.term())) {
+        match latest.map(|earlier| (earlier, lines[earlier].0.kind.term())) {
             Some((earlier, 0)) if term > 0 && is_candidacy => {
-                lines[earlier].0.what = EventKind::Note
+                lines[earlier].0.kind = EventKind::Note
             }
             Some((earlier, 0)) if term > 0 => {
-                lines[earlier].0.what = EventKind::Timeout { term };
+                lines[earlier].0.kind = EventKind::Timeout { term };
                 lines[earlier].1.is_guess = true;
             }
             Some((_, known)) if is_candidacy && term > 0 && known == term => {
@@ -146,7 +146,7 @@ fn merge_candidacies(lines: &mut Lines) {
             }
             _ => {}
         }
-        match event.what {
+        match event.kind {
             EventKind::Timeout { .. } => *latest = Some(offset),
             EventKind::Lead { .. } => *latest = None,
             _ => {}
@@ -163,10 +163,10 @@ fn complete_victories(lines: &mut Lines) {
     for offset in 0..lines.len() {
         let (event, context) = (*lines[offset].0, *lines[offset].1);
         let (own, own_term) = (event.server.index(), context.own_term(&event));
-        let (server, term) = match event.what {
+        let (server, term) = match event.kind {
             EventKind::Lead { term: 0 } if is_prose(&context) => {
                 open[own] = Some(offset);
-                lines[offset].0.what = EventKind::Lead { term: terms[own] };
+                lines[offset].0.kind = EventKind::Lead { term: terms[own] };
                 lines[offset].1.is_guess |= terms[own] > 0;
                 continue;
             }
@@ -187,8 +187,8 @@ fn complete_victories(lines: &mut Lines) {
         // The first later line with a term settles that win.
         let Some(victory) = open[server.index()].take_if(|_| term > 0) else { continue };
         let (lead, context) = &mut lines[victory];
-        if lead.what.term() == 0 || campaign(&event).is_some() && term > lead.what.term() {
-            lead.what = EventKind::Lead { term };
+        if lead.kind.term() == 0 || campaign(&event).is_some() && term > lead.kind.term() {
+            lead.kind = EventKind::Lead { term };
             context.is_guess = true;
         }
     }
@@ -198,8 +198,8 @@ fn complete_victories(lines: &mut Lines) {
 fn complete_messages(lines: &mut Lines) {
     let mut terms = [0; MAX_SERVERS];
     for (event, context) in prose(lines) {
-        let (own, is_sent) = (event.server, matches!(event.what, EventKind::Sent(_)));
-        let message = match &mut event.what {
+        let (own, is_sent) = (event.server, matches!(event.kind, EventKind::Sent(_)));
+        let message = match &mut event.kind {
             EventKind::Timeout { term } | EventKind::Lead { term } => {
                 terms[own.index()] = *term;
                 continue;

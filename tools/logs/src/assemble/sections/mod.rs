@@ -217,7 +217,7 @@ impl<'a> Splitter<'a> {
         let Some(start) = self.verdict_at else { return };
         let events = &self.records.events[start.max(self.searched)..until];
         self.searched = until;
-        if events.iter().any(|event| matches!(event.what, EventKind::Lead { .. })) {
+        if events.iter().any(|event| matches!(event.kind, EventKind::Lead { .. })) {
             self.begin(start, start, UNTITLED);
         }
     }
@@ -234,9 +234,9 @@ impl<'a> Splitter<'a> {
         self.title_at = part.start;
         // The servers start before the title is printed.
         let is_setup =
-            |event: &&Event| matches!(event.what, EventKind::Start { .. } | EventKind::Note);
+            |event: &&Event| matches!(event.kind, EventKind::Start { .. } | EventKind::Note);
         let starts = before.iter().rev().take_while(is_setup);
-        self.led_term = before.iter().fold(self.led_term, |last, event| match event.what {
+        self.led_term = before.iter().fold(self.led_term, |last, event| match event.kind {
             EventKind::Lead { term } => Some(term),
             _ => last,
         });
@@ -264,9 +264,9 @@ impl<'a> Splitter<'a> {
     /// restart.
     fn continues_cluster(&self, section_start: usize, after: Range<usize>) -> bool {
         let (events, last_term) = (&self.records.events, self.led_term);
-        let first = events.get(section_start).map(|event| event.what);
+        let first = events.get(section_start).map(|event| event.kind);
         let prints_starts = matches!(first, Some(EventKind::Start { .. }));
-        let restarts_terms = events[after].iter().any(|event| match event.what {
+        let restarts_terms = events[after].iter().any(|event| match event.kind {
             EventKind::Start { term, .. } => term == 0,
             EventKind::Timeout { term } | EventKind::Lead { term } => Some(term) <= last_term,
             _ => false,

@@ -199,7 +199,7 @@ impl Tracker<'_> {
     /// Returns what the event says about the server's contact with a leader, if anything.
     fn sign(&mut self, at: usize) -> Option<Sign> {
         let (log, format) = (self.cx.log, self.cx.history.format);
-        Some(match (log.events[at].what, log.contexts()[at].detail) {
+        Some(match (log.events[at].kind, log.contexts()[at].detail) {
             (EventKind::Lead { .. }, _) => Sign::Leads,
             (EventKind::Follow { .. }, _) => Sign::Follows,
             (_, Some(Detail::LostLeader { leader: Some(_) })) => Sign::LostLeader,

@@ -132,7 +132,7 @@ fn around_traffic(cx: &RunContext) -> Ranges {
         // Unless a crash dates it, the outage may have begun just after the last acknowledged
         // message.
         let from_us = match cx.period_at(first).leadership {
-            _ if cx.log.events[first].what == EventKind::Crash => range.from_us,
+            _ if cx.log.events[first].kind == EventKind::Crash => range.from_us,
             Some(leadership) => acknowledged(cx, leadership)
                 .map_or(cx.at_us(leadership.begin), |range| range.until_us),
             None => cx.whole_run().from_us,
@@ -153,7 +153,7 @@ fn undisputed(cx: &RunContext) -> Ranges {
     // if it is the leader's own, or every voter's log is there.
     let led = led.filter(|range| {
         matches!(cx.history.format, Format::Etcd | Format::Kraft)
-            || matches!(cx.log.events[range.events[0]].what, EventKind::Lead { .. })
+            || matches!(cx.log.events[range.events[0]].kind, EventKind::Lead { .. })
             || cx.has_all_voters(range.events[1])
     });
     let awake_until_us = cx.timelines.possible_pause_us.unwrap_or(OPEN_US);
@@ -248,7 +248,7 @@ impl<'a> Search<'a> {
     /// Whether the trouble ends as a server follows a leader that has just won.
     fn ends_with_victory(&self, trouble: TimeRange) -> bool {
         let (cx, [first, last]) = (self.cx, trouble.events);
-        matches!(cx.log.events[last].what, EventKind::Follow { .. })
+        matches!(cx.log.events[last].kind, EventKind::Follow { .. })
             && cx.period_at(last).leadership.is_some_and(|won| {
                 won.has_victory
                     && won.begin > first

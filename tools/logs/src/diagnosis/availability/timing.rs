@@ -66,7 +66,7 @@ impl Timing {
         // etcd 3.4 prints whole seconds in Raft's lines only.
         let of_raft = cx.run.events.clone().filter(|event| match cx.detail(*event) {
             Some(Detail::PreCandidate { .. } | Detail::LeaderIs { .. }) => true,
-            _ => !matches!(cx.log.events[*event].what, EventKind::Note | EventKind::Crash),
+            _ => !matches!(cx.log.events[*event].kind, EventKind::Note | EventKind::Crash),
         });
         let mut times = of_raft.filter_map(|event| cx.log.contexts()[event].time).peekable();
         let is_coarse = format.is_production()

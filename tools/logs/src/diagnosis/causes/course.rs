@@ -98,7 +98,7 @@ struct Ballot {
 /// votes and on the order of the lines, but not on terms, which voters often print too early.
 fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
     let events = &cx.log.events;
-    let is_win = |position: &usize| matches!(events[*position].what, EventKind::Lead { .. });
+    let is_win = |position: &usize| matches!(events[*position].kind, EventKind::Lead { .. });
     // An earlier win shows that wins are printed, and recognised.
     let win = cx.run.events.clone().rev().find(is_win).filter(|win| !is_guess(cx, *win));
     let after = win.or_else(|| tester_says(cx, NO_LEADER).then_some(cx.run.events.start))?;
@@ -107,7 +107,7 @@ fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
     // begins a new election.
     let mut ballots: Vec<Ballot> = Vec::new();
     for (position, event) in (after..).zip(&events[after..cx.run.events.end]) {
-        let candidate = match event.what {
+        let candidate = match event.kind {
             EventKind::Sent(Message { peer, content: Content::Grant { .. }, .. }) => peer,
             // A win or a commit implies a leader, so the votes before it were counted.
             EventKind::Lead { .. } | EventKind::Commit { .. } => {
@@ -118,7 +118,7 @@ fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
         };
         // Late votes for the winner decide nothing.
         let is_late = ballots.is_empty() && win.is_some_and(|win| events[win].server == candidate);
-        if is_guess(cx, position) || is_late && event.what.term() <= events[after].what.term() {
+        if is_guess(cx, position) || is_late && event.kind.term() <= events[after].kind.term() {
             continue;
         }
         let open = ballots.last().filter(|ballot| ballot.candidate == candidate);
@@ -134,7 +134,7 @@ fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
     // Only the elections with a majority count.
     ballots.retain(|ballot| ballot.voters.len() > cx.run.servers.len() / 2);
     // A vote that is printed twice is still one vote.
-    let term = |ballot: &Ballot| events[ballot.events[0]].what.term();
+    let term = |ballot: &Ballot| events[ballot.events[0]].kind.term();
     ballots.dedup_by(|later, earlier| {
         later.candidate == earlier.candidate && term(later) == term(earlier)
     });

@@ -220,7 +220,7 @@ fn resigns_unprompted(cx: &RunContext, period: &LeaderPeriod, leadership: &Leade
     let is_prompted = next.any(|at| {
         let event = &cx.log.events[at];
         event.server == leadership.leader
-            && event.what.term() > leadership.term
+            && event.kind.term() > leadership.term
             && cx.elapsed_us(end.event, at) <= SECOND_US / 200
     });
     let waiting = leadership.followers(|_, link| link.missing() > 1);

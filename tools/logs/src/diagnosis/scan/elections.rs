@@ -35,7 +35,7 @@ impl Scan<'_> {
             Some(Detail::Refused { reason, .. }) => reason,
             _ => Refusal::Unstated,
         };
-        match (event.what, context.detail) {
+        match (event.kind, context.detail) {
             // A pre-candidate prints its current term, but asks about the next one.
             (_, Some(Detail::PreCandidate { term })) => {
                 let wanted = if term == 0 { 0 } else { term.saturating_add(1) };

@@ -94,7 +94,7 @@ impl Scan<'_> {
             Some(Detail::PreCandidate { term }) => self.step_down(at, server, term),
             _ => {}
         }
-        match event.what {
+        match event.kind {
             EventKind::Lead { term } => self.win(at, server, term),
             EventKind::Follow { term } | EventKind::Timeout { term } => {
                 self.step_down(at, server, term)
@@ -107,11 +107,11 @@ impl Scan<'_> {
         // Production leaders step down without a majority, so any line of theirs shows that they
         // still lead.
         let shows_leadership =
-            context.format.is_production() || matches!(event.what, EventKind::Commit { .. });
+            context.format.is_production() || matches!(event.kind, EventKind::Commit { .. });
         if let Some(leadership) = self.state(server).leading
             && shows_leadership
             && self.history.member(server).life_at(at).is_some_and(|life| at <= life.last())
-            && !matches!(event.what, EventKind::Start { .. } | EventKind::Crash)
+            && !matches!(event.kind, EventKind::Start { .. } | EventKind::Crash)
         {
             self.mark_active(at, leadership);
         }
@@ -125,7 +125,7 @@ impl Scan<'_> {
             self.history.member(server).life_at(at).and_then(|life| {
                 life.events.get(life.events.partition_point(|event| *event <= at))
             });
-        let term = term.max(next.map_or(0, |next| self.log.events[*next].what.term()));
+        let term = term.max(next.map_or(0, |next| self.log.events[*next].kind.term()));
         self.history
             .leaderships
             .last()
@@ -212,7 +212,7 @@ impl Scan<'_> {
         // appears.
         let is_earlier = term < leadership.term
             || term == leadership.term
-                && matches!(self.log.events[at].what, EventKind::Timeout { .. });
+                && matches!(self.log.events[at].kind, EventKind::Timeout { .. });
         if term == 0 || !is_earlier {
             self.end_leadership(at, server, EndKind::SteppedDown(term));
         }
@@ -242,7 +242,7 @@ impl Scan<'_> {
     /// Records an AppendEntries request or its reply on the link between a leader and a follower.
     fn replicate(&mut self, at: usize, event: &Event, context: &Context, message: Message) {
         let Message { peer, content, .. } = message;
-        let is_sent = matches!(event.what, EventKind::Sent(_));
+        let is_sent = matches!(event.kind, EventKind::Sent(_));
         let is_request = match content {
             Content::Append { .. } => true,
             Content::Ack { .. } | Content::Reject { .. } => false,

@@ -65,12 +65,12 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
             continue;
         }
         let lives = &mut all[event.server.index()];
-        let is_start = matches!(event.what, EventKind::Start { .. });
+        let is_start = matches!(event.kind, EventKind::Start { .. });
         let is_launch = matches!(context.detail, Some(Detail::Launch | Detail::Boot));
         // An excerpt may have no other line of a start than etcd's `restarting member`.
         let is_lone_announcement = announces_member(log, at)
             && !lives.last().is_some_and(|life| life.awaits_announcement(log));
-        let is_note = event.what == EventKind::Note && !is_launch && !is_lone_announcement;
+        let is_note = event.kind == EventKind::Note && !is_launch && !is_lone_announcement;
         let has_stopped = lives.last().is_some_and(|life| life.stop.is_some());
         // Skip notes that do not show Raft running. In a product's log, one without a detail may
         // come from another program, such as systemd. One after a stop may come from a Vault that
@@ -95,7 +95,7 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
         }
         let Some(life) = lives.last_mut() else { continue };
         life.events.push(at);
-        match event.what {
+        match event.kind {
             EventKind::Crash => life.stop = life.stop.or(Some(at)),
             EventKind::Note | EventKind::Start { .. } | EventKind::Follow { .. } => {
                 life.has_run |= context.detail.is_some_and(|detail| detail.own_term() > 0);
@@ -129,8 +129,8 @@ fn take_loading(log: &Log, life: &mut Life, start: usize) -> Vec<usize> {
     let start = &log.events[start];
     let is_loading = |at: &&usize| {
         let (event, context) = (&log.events[**at], &log.contexts()[**at]);
-        let is_state = match event.what {
-            EventKind::Follow { term } => term > 0 && term == start.what.term(),
+        let is_state = match event.kind {
+            EventKind::Follow { term } => term > 0 && term == start.kind.term(),
             EventKind::Start { .. } => true,
             _ => is_setting(**at),
         };

@@ -29,7 +29,7 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
     // Some facts are needed before the scan: the format of the first real event, and the kinds of
     // lines that the run prints.
     let format = log.contexts()[run.events.start].format;
-    let first_action = events().find(|(_, event, _)| event.what != EventKind::Note);
+    let first_action = events().find(|(_, event, _)| event.kind != EventKind::Note);
     let format = first_action.map_or(format, |(.., context)| context.format);
     let server_count = run.servers.iter().last().map_or(0, |server| server.index() + 1);
     let mut shows = PrintedKinds::default();
@@ -115,8 +115,8 @@ impl PrintedKinds {
     fn observe(&mut self, event: &Event, context: &Context) {
         self.times |= context.time.is_some();
         self.roles |= matches!(context.detail, Some(Detail::PreCandidate { .. }))
-            || !matches!(event.what, EventKind::Note | EventKind::Crash | EventKind::Sent(_));
-        match event.what {
+            || !matches!(event.kind, EventKind::Note | EventKind::Crash | EventKind::Sent(_));
+        match event.kind {
             EventKind::Lead { .. } => self.victories = true,
             EventKind::Follow { term: 1.. } => self.follower_terms = true,
             EventKind::Store { .. } => self.stores = true,
@@ -148,7 +148,7 @@ impl Scan<'_> {
                 self.launch(at, server);
             }
         }
-        if is_loading && event.what != EventKind::Note {
+        if is_loading && event.kind != EventKind::Note {
             return;
         }
         if context.follows_gap {
@@ -168,7 +168,7 @@ impl Scan<'_> {
         self.observe_leaders(at, event, context);
         self.observe_elections(at, event, context);
         self.observe_log(at, event);
-        match event.what {
+        match event.kind {
             EventKind::Start { term, last } => self.start(at, server, term, last),
             EventKind::Crash => self.stop(at, server),
             EventKind::Note => {}
@@ -176,7 +176,7 @@ impl Scan<'_> {
         }
         // HashiCorp's followers call nobody, so they would not report that a peer is back. Forget
         // the refused connections that this server reported.
-        if context.format == Format::HashiCorp && matches!(event.what, EventKind::Follow { .. }) {
+        if context.format == Format::HashiCorp && matches!(event.kind, EventKind::Follow { .. }) {
             for member in &mut self.history.members {
                 member.last_refusal.take_if(|refusal| self.log.events[*refusal].server == server);
             }
@@ -185,7 +185,7 @@ impl Scan<'_> {
             self.observe_detail(at, server, detail);
         }
         // An entry's term is not its server's current term.
-        if !matches!(event.what, EventKind::Store { .. } | EventKind::Start { .. }) {
+        if !matches!(event.kind, EventKind::Store { .. } | EventKind::Start { .. }) {
             self.enter_term(at, server, context.own_term(event));
         }
         self.member(server).last_event = Some(at);
@@ -197,10 +197,10 @@ impl Scan<'_> {
     /// Tracks where each log ends, and the entries that nobody has committed.
     fn observe_log(&mut self, at: usize, event: &Event) {
         let server = event.server;
-        if matches!(event.what, EventKind::Commit { .. }) {
+        if matches!(event.kind, EventKind::Commit { .. }) {
             self.member(server).last_commit = Some(at);
         }
-        match event.what {
+        match event.kind {
             EventKind::Store { index, term, .. } => {
                 self.state(server).log_end = Some(Position { term, index });
                 self.truncate(server, index);
@@ -234,7 +234,7 @@ impl Scan<'_> {
         let member = self.history.member(server);
         let Some(life) = member.life_at(at).filter(|life| life.start.is_none()) else { return };
         let is_raft = |event: &usize| {
-            !matches!(self.log.events[*event].what, EventKind::Note | EventKind::Crash)
+            !matches!(self.log.events[*event].kind, EventKind::Note | EventKind::Crash)
         };
         if life.running_from().is_some() || life.events.iter().any(is_raft) {
             return self.start(at, server, 0, None);
@@ -341,7 +341,7 @@ impl Scan<'_> {
 /// Returns the sender of the message that this line receives or answers.
 fn sender(event: &Event, context: &Context) -> Option<Server> {
     use Content::{Ack, Deny, Grant, Reject};
-    match (event.what, context.detail) {
+    match (event.kind, context.detail) {
         (EventKind::Received(message), _) => Some(message.peer),
         (EventKind::Sent(message), _) => {
             matches!(message.content, Grant { .. } | Deny { .. } | Ack { .. } | Reject { .. })

@@ -53,7 +53,7 @@ fn describe(log: &Log) -> String {
             Detail::Members(members) => format!("Members {:?}", Vec::from_iter(members.iter())),
             detail => format!("{detail:?}"),
         });
-        match (event.what, detail) {
+        match (event.kind, detail) {
             (EventKind::Note, Some(detail)) => detail,
             (kind, Some(detail)) => format!("{kind:?} + {detail}"),
             (kind, None) => format!("{kind:?}"),

@@ -58,15 +58,15 @@ impl Cluster {
         state.latest = Some(position);
         state.is_unreachable = false;
         state.apply_harness(position, context.detail);
-        match event.what {
+        match event.kind {
             EventKind::Start { term, last } => state.start(term, last),
             EventKind::Crash => state.stop(position),
             // A process may still print while it shuts down.
-            _ if state.stopped.is_some() && !is_sign_of_life(event.what) => return,
+            _ if state.stopped.is_some() && !is_sign_of_life(event.kind) => return,
             _ => state.stopped = None,
         }
         state.enter_term(context.own_term(event));
-        state.apply(event.server, event.what);
+        state.apply(event.server, event.kind);
         if let Some(detail) = context.detail {
             state.apply_detail(event.server, detail);
         }
@@ -74,7 +74,7 @@ impl Cluster {
         // The line may also say something about the server that it names.
         let has_leader = !matches!(state.leader, KnownLeader::Nobody);
         let term = state.term;
-        match (event.what, context.detail) {
+        match (event.kind, context.detail) {
             // Most logs do not say when a vote arrives.
             (EventKind::Sent(EventMessage { peer, content: Content::Grant { term }, .. }), _) => {
                 self.state_mut(peer).count_vote(event.server, term);

@@ -111,7 +111,7 @@ pub(crate) fn timeline(
                 { icon_button("", Icon::Step, "Next line", seek(Seek::Step)) }
             </span>
             <span class="clock"><span class="sr">{ "Time in the log " }</span>{ now }{ " " }<small>{ unit }</small></span>
-            <TrackView film={log.timeline()} labels={log.timeline_labels.clone()} {window} {send} />
+            <TrackView track={log.timeline()} labels={log.timeline_labels.clone()} {window} {send} />
             <select class="speed" aria-label="Speed" onchange={speed}>{ for speeds(player.speed) }</select>
         </section>
     }

@@ -344,7 +344,7 @@ fn check(verdict: &Verdict, is_production: bool) -> Check {
         Property::CommittedAgree => "State Machine Safety",
         Property::LeaderHasCommitted => "Leader Completeness",
         Property::OneVote => "One Vote per Term",
-        Property::NothingGoesBack => "Rising Terms and Commits",
+        Property::MonotonicTermsAndIndexes => "Rising Terms and Commits",
         Property::CompleteLogWins => "Election Restriction",
     };
     let needs = verdict.missing.iter().map(|need| format!("Print {}.", need.print()));

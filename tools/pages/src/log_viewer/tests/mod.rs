@@ -71,7 +71,9 @@ fn an_outage_marks_silent_servers_as_unknown() {
     );
     assert_eq!(cluster.svg.matches(" unknown\"").count(), 2);
     assert_eq!(log.clock().0, "09:10:45");
-    assert!(log.timeline().reigns[0].name.as_ref().is_some_and(|name| name.starts_with("a1b2")));
+    assert!(
+        log.timeline().leader_spans[0].name.as_ref().is_some_and(|name| name.starts_with("a1b2"))
+    );
     assert!(log.timeline().leaderless.is_empty(), "the other two may have had a leader");
 }
 
@@ -86,7 +88,7 @@ fn a_quiet_majority_keeps_its_leader_while_a_member_is_cut_off() {
     let summaries = log.cluster(DESKTOP).summaries;
     let states: Vec<_> = summaries.iter().filter_map(|summary| summary.split(',').next()).collect();
     assert_eq!(states, ["n1: Asks for pre-votes", "n2: Follows n3", "n3: Leads term 3"]);
-    assert_eq!(log.timeline().reigns.len(), 2);
+    assert_eq!(log.timeline().leader_spans.len(), 2);
     let (title, details) = log.sidebar.title_and_details();
     assert_eq!(title, "The cluster could not commit for between 700 ms and 2.3 s.");
     assert!(details.starts_with("n1 was cut off"), "{details}");
@@ -180,7 +182,7 @@ fn servers_do_not_overlap_or_leave_the_pane() {
 #[test]
 fn thousands_of_leader_changes_leave_no_gap_in_the_timeline() {
     let lead = |term: usize| format!("{} LEAD S{} term={term}\n", term * 10, term % 3 + 1);
-    let spans = open(&(1..5_000).map(lead).collect::<String>()).timeline().reigns;
+    let spans = open(&(1..5_000).map(lead).collect::<String>()).timeline().leader_spans;
     let covered: f64 = spans.iter().map(|span| (span.until - span.from) / span.rows as f64).sum();
     assert!(spans.len() < 1_000 && covered > 0.99, "{} cover {covered}", spans.len());
 }
@@ -265,11 +267,14 @@ fn a_log_without_violations_is_shown_whole() {
 fn the_timeline_covers_the_whole_log_and_seeks_to_its_lines() {
     let mut log = open(EXAMPLE);
     let timeline = log.timeline();
-    let broken = timeline.signs.iter().find(|(_, sign)| *sign == TrackMarker::BrokenPromise);
+    let broken = timeline.signs.iter().find(|(_, sign)| *sign == TrackMarker::Violation);
     let (at, _) = broken.expect("the violation is marked");
     assert!((timeline.head - at).abs() < 1e-6, "the playhead is at the first violation");
-    assert!(timeline.reigns.iter().any(|span| span.rows == 2), "two led at once: {timeline:?}");
-    assert!(timeline.reigns.windows(2).all(|pair| pair[0].from <= pair[1].from));
+    assert!(
+        timeline.leader_spans.iter().any(|span| span.rows == 2),
+        "two led at once: {timeline:?}"
+    );
+    assert!(timeline.leader_spans.windows(2).all(|pair| pair[0].from <= pair[1].from));
     let begin = timeline.time_at(0.0).expect("it has a beginning");
     log.seek(Seek::To(begin));
     assert_eq!((log.timeline().head, log.now), (0.0, begin));
@@ -357,7 +362,7 @@ fn a_tests_failure_is_shown_with_its_clients_and_faults() {
     assert_eq!(lanes, ["n0", "n1", "n2", "c1"]);
     let [cut] = &diagram.faults.faults[..] else { panic!("four links are one cut") };
     assert_eq!((&*cut.server, cut.from, cut.to), ("n2", Time(350_000), Time(750_000)));
-    let broken = diagram.marks.iter().find(|mark| mark.kind == MarkKind::BrokenPromise);
+    let broken = diagram.marks.iter().find(|mark| mark.kind == MarkKind::Violation);
     assert_eq!(broken.map(|mark| &*mark.text), Some("read key=0: value 1"));
     assert_eq!(diagram.messages.iter().filter(|message| message.is_lost).count(), 25);
 }

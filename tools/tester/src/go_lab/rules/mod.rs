@@ -60,7 +60,7 @@ impl Rule {
             Self::OneLeader => Raft::OneLeader.name(),
             Self::OneVote => Raft::OneVote.name(),
             Self::MajorityElects => Property::MajorityElects.name(),
-            Self::TermsRise => Raft::NothingGoesBack.name(),
+            Self::TermsRise => Raft::MonotonicTermsAndIndexes.name(),
             Self::CompleteLogWins => Raft::CompleteLogWins.name(),
             Self::LogMatching => Raft::LogMatching.name(),
             Self::LeaderKeeps => Raft::LeaderKeeps.name(),

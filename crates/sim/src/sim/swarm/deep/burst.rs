@@ -280,7 +280,7 @@ impl Swarm {
     fn milestones_after(&self, last_seen: EventId) -> Vec<(Milestone, ServerId)> {
         let events = self.driver.simulation.trace().after(last_seen);
         let milestones = events.filter_map(|event| {
-            let EventKind::Server(id, fact) = &event.what else { return None };
+            let EventKind::Server(id, fact) = &event.kind else { return None };
             Some((Milestone::of(self.driver.world().server(*id)?, fact)?, *id))
         });
         milestones.collect()

@@ -67,7 +67,7 @@ impl Observer {
     }
 
     pub(crate) fn observe(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Server(id, fact) => {
                 self.observe_fact(*id, fact);
                 self.server(*id).update(fact);

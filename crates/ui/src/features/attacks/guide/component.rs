@@ -2,7 +2,7 @@
 
 use super::{Explanation, GuidePage};
 use crate::features::attacks::SEQUENCE;
-use crate::features::sidebar::component::{pointing_headline, pointing_words, way_out};
+use crate::features::sidebar::component::{pointing_headline, pointing_words, remedy};
 use crate::model::command::{Command, LessonCommand};
 use crate::widgets::press::press;
 use crate::widgets::{Icon, icon_button};
@@ -16,7 +16,7 @@ pub(crate) fn view(page: &GuidePage, below: Html, send: &Callback<Command>) -> H
     let in_reason = pointer.filter(|pointer| pointer.split(headline).is_none());
     let bar =
         |step: usize| html! { <i class={classes!((step < page.begun).then_some("done"))}></i> };
-    let leave = press(send, Command::Story(LessonCommand::Free));
+    let leave = press(send, Command::Lesson(LessonCommand::Free));
     html! {
         <>
             <p class="guide-count">
@@ -27,7 +27,7 @@ pub(crate) fn view(page: &GuidePage, below: Html, send: &Callback<Command>) -> H
             { pointing_headline(headline, pointer) }
             <p class="guide-reason">{ pointing_words(reason, in_reason) }</p>
             { below }
-            { way_out(page.link.as_ref(), send) }
+            { remedy(page.link.as_ref(), send) }
         </>
     }
 }

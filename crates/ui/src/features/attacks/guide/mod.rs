@@ -158,7 +158,7 @@ impl Guide {
 
     fn link(&self, tampering: Option<&Tampering>) -> Option<Suggestion> {
         let (name, command) = match self.step {
-            None => ("New to Raft? Start with one server.", Command::Lesson(TOUR)),
+            None => ("New to Raft? Start with one server.", Command::OpenLesson(TOUR)),
             Some(Kind::Forgery) => {
                 let open = TamperCommand::Begin(tampering?.server, tampering?.height());
                 ("Show all defences", Command::Tamper(open))

@@ -165,10 +165,10 @@ impl LiveDiagram {
             }
             // The server springs back either way. `Keep` cancels the drag, so the groups stay as
             // they are.
-            DiagramCommand::Keep | DiagramCommand::Drop => {
+            DiagramCommand::CancelDrag | DiagramCommand::Drop => {
                 let Some((server, at)) = self.drag.take() else { return Vec::new() };
                 self.animation = Some((self.placements.clone(), browser::clock_ms()));
-                if gesture == DiagramCommand::Keep {
+                if gesture == DiagramCommand::CancelDrag {
                     return Vec::new();
                 }
                 (Some(server), Some(diagram.drop_destination(server, at, &self.placements)))
@@ -178,7 +178,7 @@ impl LiveDiagram {
                 let server = position(server);
                 (server, server.and_then(|server| diagram.next_group(server, forward)))
             }
-            DiagramCommand::Part { server } => (position(server), Some(Destination::Alone)),
+            DiagramCommand::Isolate { server } => (position(server), Some(Destination::Alone)),
         };
         match (server, destination) {
             (Some(server), Some(destination)) => diagram.regroup(world, server, destination),

@@ -115,7 +115,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             }
         }
         if pressed_server.drags {
-            send.emit(Command::Stage(DiagramCommand::Drag { server: pressed_server.server, at }));
+            send.emit(Command::Diagram(DiagramCommand::Drag { server: pressed_server.server, at }));
         }
     });
     let release = |last: DiagramCommand| {
@@ -124,7 +124,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             let held = pressed_server.borrow_mut().take();
             if held.is_some_and(|pressed_server| pressed_server.drags) {
                 *dragged.borrow_mut() = true;
-                send.emit(Command::Stage(last));
+                send.emit(Command::Diagram(last));
             }
         })
     };
@@ -146,7 +146,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
             let is_touch = pointer.is_some_and(|pointer| pointer == "touch");
             let reach = if is_touch { TOUCH_HIT_RADIUS } else { HIT_RADIUS };
-            Command::Stage(DiagramCommand::Press { at: place(svg, &event), reach })
+            Command::Diagram(DiagramCommand::Press { at: place(svg, &event), reach })
         });
     });
     let onkeydown = on(props.send.clone(), |send, event: KeyboardEvent| {
@@ -159,7 +159,7 @@ pub fn DiagramPane(props: &Props) -> Html {
     html! {
         <>
             <svg id={DIAGRAM_ID} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
-                onpointerup={release(DiagramCommand::Drop)} onpointercancel={release(DiagramCommand::Keep)} {onclick} {onkeydown} />
+                onpointerup={release(DiagramCommand::Drop)} onpointercancel={release(DiagramCommand::CancelDrag)} {onclick} {onkeydown} />
             <section class="wallets" aria-label="Clients">
                 if let Some(form) = &controls.form {
                     <PayCard key={form.client.id.number()} form={form.clone()} balances={controls.balances.clone()} statement={controls.statement.clone()} {send} />
@@ -262,9 +262,9 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     };
     match (event.shift_key(), server) {
         (true, Some(server)) if is_level => {
-            Some(Command::Stage(DiagramCommand::Move { server, forward }))
+            Some(Command::Diagram(DiagramCommand::Move { server, forward }))
         }
-        (true, Some(server)) => Some(Command::Stage(DiagramCommand::Part { server })),
+        (true, Some(server)) => Some(Command::Diagram(DiagramCommand::Isolate { server })),
         (true, None) => None,
         (false, _) => {
             move_focus(event, forward);

@@ -123,7 +123,7 @@ fn a_block_goes_from_uncommitted_to_committed() {
     };
     step_until(&mut simulation, |simulation| states(simulation).0 == Some(BlockState::Open));
     assert_eq!(states(&simulation).1, 1, "only the leader has it");
-    step_until(&mut simulation, |simulation| states(simulation).0 == Some(BlockState::Final));
+    step_until(&mut simulation, |simulation| states(simulation).0 == Some(BlockState::Committed));
     assert!(states(&simulation).1 >= 3, "a majority has it");
     run_ms(&mut simulation, 500);
     // A crashed server still shows the block and its term, from its disk.
@@ -132,7 +132,9 @@ fn a_block_goes_from_uncommitted_to_committed() {
     let diagram = diagram(&simulation);
     let mark = &diagram.servers[leader];
     assert_eq!((mark.term, mark.caption.as_ref().unwrap().words.as_str()), (1, "crashed"));
-    assert!(mark.blocks.iter().any(|block| block.height == 2 && block.state == BlockState::Final));
+    assert!(
+        mark.blocks.iter().any(|block| block.height == 2 && block.state == BlockState::Committed)
+    );
     let client = RequestId { client: ClientId::new(1).expect("it exists"), seq: 1 };
     let diagram_state =
         DiagramState { selection: Some(Selection::Request(client)), ..DiagramState::default() };
@@ -238,7 +240,7 @@ fn a_one_way_cut_is_marked() {
     let ends = |number| Endpoint::Server(server(number));
     simulation.act(Action::Cut { from: ends(2), to: ends(4) }).expect("there is a link");
     let diagram = diagram(&simulation);
-    let links: Vec<_> = diagram.links.iter().map(|link| (link.ends, link.ways)).collect();
+    let links: Vec<_> = diagram.links.iter().map(|link| (link.ends, link.directions)).collect();
     assert_eq!(links, [((1, 3), [LinkState::Cut, LinkState::Open])]);
     assert_eq!(diagram.groups.len(), 1, "they still hear each other by others");
     let signs = signs(simulation.world(), &diagram, &Motion::of(&simulation, &diagram));

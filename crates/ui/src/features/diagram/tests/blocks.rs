@@ -31,17 +31,17 @@ fn a_disk_shows_its_own_last_six_blocks_even_when_crashed() {
         run_ms(&mut simulation, 600);
     }
     let drawn = diagram(&simulation);
-    assert_eq!(boxes(mark(&drawn, follower)), [(1, BlockState::Final)]);
+    assert_eq!(boxes(mark(&drawn, follower)), [(1, BlockState::Committed)]);
     assert_eq!(
         boxes(mark(&drawn, leader)),
-        [5, 6, 7, 8, 9, 10].map(|index| (index, BlockState::Final))
+        [5, 6, 7, 8, 9, 10].map(|index| (index, BlockState::Committed))
     );
     assert!(mark(&drawn, follower).button.is_some() && mark(&drawn, leader).button.is_none());
 }
 
 #[test]
 fn a_tampered_block_is_marked_and_stays_in_view() {
-    use BlockState::{Final, Tampered};
+    use BlockState::{Committed, Tampered};
     let mut simulation = simulation(3, 42);
     for _ in 0..8 {
         act(&mut simulation, "Alice: transfer Bob 1");
@@ -56,11 +56,25 @@ fn a_tampered_block_is_marked_and_stays_in_view() {
     let (honest, tampered) = (mark(&drawn, server(1)), mark(&drawn, server(2)));
     assert_eq!(
         boxes(honest),
-        [(3, Final), (4, Final), (5, Final), (6, Final), (7, Final), (8, Final)]
+        [
+            (3, Committed),
+            (4, Committed),
+            (5, Committed),
+            (6, Committed),
+            (7, Committed),
+            (8, Committed)
+        ]
     );
     assert_eq!(
         boxes(tampered),
-        [(3, Tampered), (4, Tampered), (5, Final), (6, Final), (7, Final), (8, Final)]
+        [
+            (3, Tampered),
+            (4, Tampered),
+            (5, Committed),
+            (6, Committed),
+            (7, Committed),
+            (8, Committed)
+        ]
     );
     assert_eq!(caption(tampered), "tampered copy");
 }

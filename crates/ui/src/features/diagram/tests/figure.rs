@@ -106,8 +106,9 @@ fn the_spotlight_dims_other_servers_and_clients() {
             diagram.clients.iter().filter(|mark| mark.is_dimmed).map(|mark| mark.id.to_string());
         servers.chain(clients).collect::<Vec<_>>().join(" ")
     };
-    let lit = vec![Endpoint::Server(server(1)), Endpoint::Client(ClientId::new(2).expect("Bob"))];
-    let emphasis = Emphasis { lit, ..Emphasis::default() };
+    let highlighted =
+        vec![Endpoint::Server(server(1)), Endpoint::Client(ClientId::new(2).expect("Bob"))];
+    let emphasis = Emphasis { highlighted, ..Emphasis::default() };
     assert_eq!(dimmed(diagram(&simulation)), "");
     assert_eq!(
         dimmed(ClusterDiagram::of(&simulation, &DiagramState::default(), &emphasis, None)),

@@ -96,7 +96,7 @@ pub(crate) fn TricksView(props: &TricksProps) -> Html {
                 <ul aria-label="Lies">
                     { for choices.iter().map(|choice| html! {
                         <li key={choice.name}>
-                            <button type="button" aria-pressed={choice.is_told.to_string()} onclick={press_all(send, &choice.does)}>
+                            <button type="button" aria-pressed={choice.is_told.to_string()} onclick={press_all(send, &choice.commands)}>
                                 <b>{ choice.name }</b><span>{ choice.about }</span>
                             </button>
                         </li>

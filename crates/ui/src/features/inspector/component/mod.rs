@@ -45,7 +45,7 @@ pub fn InspectorView(props: &Props) -> Html {
             sections::show_saved_state();
         }
     });
-    let ask = inspector.ask.clone().map(|question| press(send, Command::Why(Some(question))));
+    let ask = inspector.question.clone().map(|question| press(send, Command::Why(Some(question))));
     let class = classes!(
         "inspect",
         shows_all_actions.then_some("all"),
@@ -70,7 +70,7 @@ pub fn InspectorView(props: &Props) -> Html {
             { title(inspector, send) }
             if is_server { { actions() } }
             <h1 class="headline">
-                { &inspector.say }
+                { &inspector.explanation }
                 if let Some(onclick) = ask {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
@@ -125,7 +125,7 @@ pub(crate) fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html
     html! {
         <section class="inspect brief" aria-label="Inspector">
             { title(inspector, send) }
-            <h1 class="headline">{ &inspector.say }</h1>
+            <h1 class="headline">{ &inspector.explanation }</h1>
             if let Some(in_paper) = &inspector.paper {
                 { paper::section(in_paper, true, send) }
             }

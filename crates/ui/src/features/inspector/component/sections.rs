@@ -35,7 +35,7 @@ pub(crate) fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {
         <dl class="facts">
             { for inspector.facts.iter().map(|fact| html! {
                 <div>
-                    <dt>{ fact.what }</dt>
+                    <dt>{ fact.label }</dt>
                     <dd class={fact.is_hash.then_some("mono")}>
                         if let Some(at) = &fact.at {
                             { moment(at, send) }{ " " }
@@ -51,7 +51,7 @@ pub(crate) fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {
 /// Renders the links to the logs and, for a server, to its saved state further down.
 pub(crate) fn logs(inspector: &Inspector, send: &Callback<Command>) -> Html {
     let link = |log: &ActionButton| {
-        html! { <button type="button" class="why" onclick={press_all(send, &log.does)}>{ &log.words }</button> }
+        html! { <button type="button" class="why" onclick={press_all(send, &log.commands)}>{ &log.label }</button> }
     };
     html! {
         if !inspector.logs.is_empty() {
@@ -134,7 +134,7 @@ pub(crate) fn buttons(
     show_all: Option<Callback<MouseEvent>>,
     send: &Callback<Command>,
 ) -> Html {
-    if inspector.deeds.is_empty() {
+    if inspector.actions.is_empty() {
         return Html::default();
     }
     // Only a server's inspector has a disk, and only a link's has directions.
@@ -142,7 +142,7 @@ pub(crate) fn buttons(
     let is_shown = |(position, button): &(usize, &ActionButton)| {
         show_all.is_none() || *position < 2 || button.is_best
     };
-    let shown: Vec<_> = inspector.deeds.iter().enumerate().filter(is_shown).collect();
+    let shown: Vec<_> = inspector.actions.iter().enumerate().filter(is_shown).collect();
     let class = if !inspector.directions.is_empty() {
         "actions footer"
     } else if shown.len() > 3 {
@@ -162,11 +162,11 @@ pub(crate) fn buttons(
 
 fn action_button(button: &ActionButton, send: &Callback<Command>) -> Html {
     let class = classes!("button", button.is_best.then_some("go"));
-    let name = (button.name != button.words).then(|| button.name.clone());
+    let name = (button.name != button.label).then(|| button.name.clone());
     html! {
-        <button type="button" {class} aria-label={name} onclick={press_all(send, &button.does)}>
-            { icon(button.does.first()) }
-            <b>{ &button.words }</b>
+        <button type="button" {class} aria-label={name} onclick={press_all(send, &button.commands)}>
+            { icon(button.commands.first()) }
+            <b>{ &button.label }</b>
             if let Some(key) = button.key {
                 <kbd aria-hidden="true">{ key }</kbd>
             }
@@ -190,7 +190,7 @@ fn icon(command: Option<&Command>) -> Html {
 
 /// Renders a request's latency, broken down by stage.
 pub(crate) fn latency(inspector: &Inspector) -> Html {
-    let legs = || inspector.way.iter().filter(|leg| leg.kind != LegKind::Held);
+    let legs = || inspector.latency.iter().filter(|leg| leg.kind != LegKind::Held);
     if legs().next().is_none() {
         return Html::default();
     }
@@ -287,7 +287,7 @@ pub(crate) fn requests(inspector: &Inspector, send: &Callback<Command>) -> Html 
                 { for inspector.requests.iter().map(|request| html! {
                     <li>
                         <button type="button" class={request.state} onclick={press(send, Command::Select(Some(Selection::Request(request.id))))}>
-                            <b>{ &request.what }</b><span>{ &request.stands }</span>
+                            <b>{ &request.text }</b><span>{ &request.status }</span>
                         </button>
                     </li>
                 }) }

@@ -21,8 +21,8 @@ pub(crate) fn of_server(all: &[ServerAction]) -> Vec<ActionButton> {
         button.is_best = best == Some(action);
         button.key = keys.iter().find(|(owner, _)| *owner == Some(action)).map(|(_, key)| *key);
         // A short label needs the server's name to make sense to a screen reader.
-        if button.words.split(' ').count() < 3 {
-            button.name = format!("{} {}", button.words, action.server);
+        if button.label.split(' ').count() < 3 {
+            button.name = format!("{} {}", button.label, action.server);
         }
         button
     };
@@ -31,7 +31,7 @@ pub(crate) fn of_server(all: &[ServerAction]) -> Vec<ActionButton> {
 
 /// Whether the world would accept a button's first command. The others follow from it.
 pub(crate) fn is_possible(world: &World, button: &ActionButton) -> bool {
-    match button.does.first() {
+    match button.commands.first() {
         Some(Command::Act(action)) => world.check(action).is_ok(),
         first => first.is_some(),
     }

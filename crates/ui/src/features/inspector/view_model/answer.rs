@@ -60,9 +60,9 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
     causes.sort_by_key(|cause| cause.at.as_ref().map_or(u64::MAX, |at| at.event));
     let start_again = papers_raft(world, &answer.reasons)
         .map(|start| ActionButton::show(TRY_PAPERS_RAFT, vec![Command::Why(None), start]));
-    let deeds = remedies(&answer).chain(start_again).collect();
+    let actions = remedies(&answer).chain(start_again).collect();
     let inspector = Inspector::only(Subject::Answer, name, explanation);
-    Inspector { extensions, causes, deeds, way: answer.path, ..inspector }
+    Inspector { extensions, causes, actions, latency: answer.path, ..inspector }
 }
 
 /// Flattens a reason and those behind it into `causes`, down to `depth` levels.

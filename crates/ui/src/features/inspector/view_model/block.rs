@@ -45,17 +45,18 @@ pub(crate) fn of(
     }
     let mut inspector =
         Inspector::only(Subject::Block, name, explain(simulation, id, index, &answer.claim));
-    inspector.deeds = remedies(&answer).collect();
-    inspector.ask = Some(question);
+    inspector.actions = remedies(&answer).collect();
+    inspector.question = Some(question);
 
     // The inspector does not repeat a chain that the workspace, the panel of detailed views,
     // already shows.
-    let shows = |tab: Tab| ui_state.shows_workspace && ui_state.dock.open.shown().contains(&tab);
+    let shows =
+        |tab: Tab| ui_state.shows_workspace && ui_state.workspace.open.shown().contains(&tab);
     if !shows(Tab::Chain) && !shows(Tab::Ledger) {
         inspector.chain = server::chain(simulation, id, ui_state.blocks_to, Some(index));
     }
     let (Some(block), Some(log)) = (held.and_then(Held::block), log) else { return inspector };
-    inspector.deeds.extend(buttons(world, &block, &log, shows(Tab::Chain)));
+    inspector.actions.extend(buttons(world, &block, &log, shows(Tab::Chain)));
 
     // If the leader has another block here, a comparison takes the place of the facts.
     if let Some(leader) = leader(world).filter(|leader| leader.id() != id)
@@ -76,7 +77,7 @@ pub(crate) fn of(
 /// Returns the actions for a block of this log. `is_in_chain` says that the workspace's Chain view
 /// is open already.
 fn buttons(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
-    let open = Command::Dock(WorkspaceCommand::Open(Tab::Chain));
+    let open = Command::Workspace(WorkspaceCommand::Open(Tab::Chain));
     let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
     let can_change = !block.body().transactions.is_empty() && block.height() > log.base;
     let begin = Command::Tamper(TamperCommand::Begin(log.id, block.height()));
@@ -123,7 +124,7 @@ pub(crate) fn explain(
 fn committed(simulation: &Simulation, index: Index) -> String {
     let block = |index| BankChain::of(simulation).block(index);
     // The first server to commit it was a leader, whose commit index then named the deciding block.
-    let mut commits = simulation.trace().iter().filter_map(|event| match event.what {
+    let mut commits = simulation.trace().iter().filter_map(|event| match event.kind {
         EventKind::Server(_, ServerFact::Committed(last)) => Some((event.at, last)),
         _ => None,
     });
@@ -225,7 +226,7 @@ fn facts(simulation: &Simulation, block: &Block, is_committed: bool) -> Vec<Fact
     let header = block.header();
     let mut facts = Vec::new();
     facts.extend(mined(simulation.trace().iter(), block.hash()).map(|event| {
-        let by = event.what.server().map_or(String::new(), |id| format!("by {id}"));
+        let by = event.kind.server().map_or(String::new(), |id| format!("by {id}"));
         since("Mined", event, by)
     }));
     facts.push(fact("Term", block.term().to_string()));

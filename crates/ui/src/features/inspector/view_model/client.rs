@@ -48,7 +48,7 @@ pub(crate) fn of(simulation: &Simulation, id: ClientId) -> Inspector {
     let items = pending.chain(completed).take(REQUESTS_MAX);
     Inspector {
         facts,
-        deeds: buttons,
+        actions: buttons,
         requests: items.collect(),
         ..Inspector::only(Subject::Client, id.to_string(), explanation)
     }
@@ -65,7 +65,7 @@ pub(crate) fn committed_payment(simulation: &Simulation, id: RequestId) -> Optio
         None => format!("{from} paid {to} {amount}. The payment is committed in block {index}."),
     };
     Some(Inspector {
-        deeds: receipt(simulation.world(), id).into_iter().collect(),
+        actions: receipt(simulation.world(), id).into_iter().collect(),
         ..Inspector::only(Subject::Payment, format!("{from} to {to}, {amount}"), explanation)
     })
 }
@@ -93,25 +93,25 @@ fn label(operation: Operation) -> String {
 }
 
 fn pending_item(state: &RequestState) -> Item {
-    let (id, what) = (state.request.id, label(state.request.operation));
-    Item { id, what, stands: "pending".to_owned(), state: "pending" }
+    let (id, text) = (state.request.id, label(state.request.operation));
+    Item { id, text, status: "pending".to_owned(), state: "pending" }
 }
 
 fn completed_item(client: ClientId, activity: Activity) -> Item {
     let id = activity.id();
-    let done = |what, stands| Item { id, what, stands, state: "done" };
+    let done = |text, status| Item { id, text, status, state: "done" };
     let refused =
-        |what, why: &str| Item { state: "refused", ..done(what, format!("refused: {why}")) };
+        |text, why: &str| Item { state: "refused", ..done(text, format!("refused: {why}")) };
     match activity {
         Activity::Payment(payment) => {
-            let what = if payment.id.client == client {
+            let text = if payment.id.client == client {
                 label(Operation::Transfer { to: payment.to, amount: payment.amount })
             } else {
                 format!("Received {} from {}", payment.amount, payment.id.client)
             };
             match payment.refusal {
-                Some(reason) => refused(what, reason),
-                None => done(what, format!("committed in block {}", payment.index)),
+                Some(reason) => refused(text, reason),
+                None => done(text, format!("committed in block {}", payment.index)),
             }
         }
         Activity::Balance { balance, index, .. } => {
@@ -129,8 +129,8 @@ fn with_retries(mut row: Item, requests: &[&RequestState]) -> Item {
     let state = requests.iter().find(|state| state.request.id == row.id);
     match state.map_or(0, |state| state.attempts) {
         0 | 1 => {}
-        2 => row.stands += ", asked twice",
-        more => row.stands += &format!(", asked {} times", number(more as usize)),
+        2 => row.status += ", asked twice",
+        more => row.status += &format!(", asked {} times", number(more as usize)),
     }
     row
 }

@@ -44,7 +44,7 @@ pub(crate) fn of(simulation: &Simulation, property: Property) -> Inspector {
     let go = broken.map(|found| ("Go to the moment", Command::Jump(found.event.0)));
     let see = || {
         let lesson = rules.iter().find_map(|rule| demo_lesson(*rule))?;
-        Some(("See it break", Command::Lesson(lesson.name)))
+        Some(("See it break", Command::OpenLesson(lesson.name)))
     };
     let button =
         go.or_else(see).map(|(words, commands)| ActionButton::show(words, vec![commands]).best());
@@ -53,7 +53,7 @@ pub(crate) fn of(simulation: &Simulation, property: Property) -> Inspector {
     Inspector {
         facts,
         causes: moment.map(|event| causes(simulation, event)).unwrap_or_default(),
-        deeds: button.into_iter().collect(),
+        actions: button.into_iter().collect(),
         ..Inspector::only(Subject::Invariant, property.title(), explanation)
     }
 }
@@ -63,8 +63,8 @@ fn causes(simulation: &Simulation, violating: &Event) -> Vec<Cause> {
     let chain =
         std::iter::successors(Some(violating), |event| simulation.trace().get(event.cause?));
     let chain =
-        chain.filter(|event| !matches!(event.what, EventKind::Arrived(_) | EventKind::Sent(_)));
-    let worded = chain.map(|event| cause(event, sentence_of(&event.what.to_string())));
+        chain.filter(|event| !matches!(event.kind, EventKind::Arrived(_) | EventKind::Sent(_)));
+    let worded = chain.map(|event| cause(event, sentence_of(&event.kind.to_string())));
     let mut causes: Vec<Cause> = worded.take(CAUSES_MAX).collect();
     causes.reverse();
     causes

@@ -23,7 +23,7 @@ pub(crate) fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
         [there, back].map(|direction| Direction { is_best: is_only_cut(direction), ..direction });
     let explanation = explain(world, [one, other], [there, back]);
     Inspector {
-        deeds: buttons(world, directions),
+        actions: buttons(world, directions),
         directions: directions.to_vec(),
         logs: vec![channel_log()],
         ..Inspector::only(Subject::Link, name, explanation)

@@ -21,7 +21,9 @@ use raftbank_why::{delivery, took};
 pub(crate) fn of(simulation: &Simulation, id: MessageId) -> Inspector {
     let mut inspector = whereabouts(simulation, id);
     if let Some(delivery) = delivery(simulation.world(), simulation.trace(), id) {
-        inspector.say.extend(paper::refusal(&delivery).map(|refusal| format!(" {refusal}")));
+        inspector
+            .explanation
+            .extend(paper::refusal(&delivery).map(|refusal| format!(" {refusal}")));
         inspector.paper = Some(paper::of_message(simulation.world(), &delivery));
     }
     inspector
@@ -31,7 +33,7 @@ pub(crate) fn of(simulation: &Simulation, id: MessageId) -> Inspector {
 fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
     let is_about =
-        |event: &&Event| event.what.envelope().is_some_and(|envelope| envelope.message == id);
+        |event: &&Event| event.kind.envelope().is_some_and(|envelope| envelope.message == id);
     if let Some(flight) = world.flight(id) {
         let sent = trace.since(flight.sent_at).find(is_about);
         return in_flight(world, id, flight, sent);
@@ -44,10 +46,10 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
             "Cannot tell what became of this message: the trace no longer holds its events.";
         return Inspector::only(Subject::Message, format!("m{}", id.0), explanation);
     };
-    let Some(envelope) = end.what.envelope() else { return Inspector::default() };
-    let sent = events.last().filter(|event| matches!(event.what, EventKind::Sent(_)));
+    let Some(envelope) = end.kind.envelope() else { return Inspector::default() };
+    let sent = events.last().filter(|event| matches!(event.kind, EventKind::Sent(_)));
     let sent = sent.map(|event| since("Sent", event, ""));
-    let (explanation, how) = ended(envelope, &end.what);
+    let (explanation, how) = ended(envelope, &end.kind);
     let facts = sent.into_iter().chain([since(how, end, "")]);
     let name = format!("{} to {}", envelope.from, envelope.to);
     let request = refused_request(world, &envelope.packet);
@@ -74,7 +76,7 @@ fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>
     Inspector {
         request: refused_request(world, &flight.packet),
         facts,
-        deeds: buttons(world, id, flight),
+        actions: buttons(world, id, flight),
         ..Inspector::only(Subject::Message, format!("{from} to {to}"), explanation)
     }
 }

@@ -55,7 +55,7 @@ impl Inspector {
             Selection::Request(id) => payment::of(simulation, id),
             Selection::Block(server, index) => block::of(simulation, server, index, ui_state),
             // A promise is an invariant.
-            Selection::Promise(property) => invariant::of(simulation, property),
+            Selection::Invariant(property) => invariant::of(simulation, property),
             // A moment needs the whole run's history: see `Inspector::of_moment`.
             Selection::Moment(_) => return None,
         };
@@ -68,7 +68,7 @@ impl Inspector {
         let facts = self.facts.iter_mut().map(|fact| &mut fact.value);
         let paper = self.paper.iter_mut().flat_map(InPaper::texts);
         let sentences = causes.chain(facts).chain(paper).chain(&mut self.extensions);
-        let sentences = sentences.chain(&mut self.next).chain([&mut self.say]);
+        let sentences = sentences.chain(&mut self.next).chain([&mut self.explanation]);
         sentences.for_each(|sentence| *sentence = typeset(sentence));
         self
     }
@@ -85,13 +85,13 @@ fn moment(trace: &Trace, event: EventId) -> Option<Moment> {
     trace.get(event).map(Moment::from)
 }
 
-fn fact(what: &'static str, value: impl Into<String>) -> Fact {
-    Fact { what, at: None, value: value.into(), is_hash: false }
+fn fact(label: &'static str, value: impl Into<String>) -> Fact {
+    Fact { label, at: None, value: value.into(), is_hash: false }
 }
 
 /// Creates a fact that links to the event since which it holds.
-fn since(what: &'static str, at: &Event, value: impl Into<String>) -> Fact {
-    Fact { what, at: Some(Moment::from(at)), value: value.into(), is_hash: false }
+fn since(label: &'static str, at: &Event, value: impl Into<String>) -> Fact {
+    Fact { label, at: Some(Moment::from(at)), value: value.into(), is_hash: false }
 }
 
 fn cause(at: &Event, text: impl Into<String>) -> Cause {

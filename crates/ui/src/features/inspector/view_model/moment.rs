@@ -43,7 +43,7 @@ impl Inspector {
         let inspector = Self {
             facts: values.chain(refused).collect(),
             causes,
-            deeds: vec![go],
+            actions: vec![go],
             ..Self::only(Subject::Moment, format!("{} s", format_seconds(time)), explanation)
         };
         inspector.typeset()
@@ -52,7 +52,7 @@ impl Inspector {
 
 /// Says who led at `time`, and what the charts of committed and waiting requests show there.
 fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
-    let leaders: Vec<&str> = faults.reigns.iter().map(|span| &*span.leader).collect();
+    let leaders: Vec<&str> = faults.leader_spans.iter().map(|span| &*span.leader).collect();
     if leaders.is_empty() {
         return "Nothing could be committed, because there was no leader.".to_owned();
     }

@@ -56,8 +56,8 @@ pub(crate) fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         copies: block.map(|block| copies_of(simulation, block)),
         causes,
         next: next(world, state, &progress, stuck_at, is_refused),
-        deeds: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
-        way: answer.path,
+        actions: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
+        latency: answer.path,
         ..Inspector::only(kind, name, explanation)
     }
 }
@@ -65,7 +65,7 @@ pub(crate) fn of(simulation: &Simulation, id: RequestId) -> Inspector {
 /// Returns the button that opens the request in the workspace's Follow view.
 fn follow(id: RequestId) -> ActionButton {
     let select = Command::Select(Some(Selection::Request(id)));
-    let open = Command::Dock(WorkspaceCommand::Open(Tab::Follow));
+    let open = Command::Workspace(WorkspaceCommand::Open(Tab::Follow));
     ActionButton::show("Follow it", vec![select, open])
 }
 
@@ -107,65 +107,65 @@ pub(crate) fn copies_of(simulation: &Simulation, block: &Block) -> Copies {
 
 fn explain(simulation: &Simulation, state: &RequestState, answer: &Answer) -> String {
     let client = state.request.id.client;
-    let what = match state.request.operation {
+    let name = match state.request.operation {
         Operation::Transfer { .. } => format!("{client}'s payment"),
         Operation::Balance => format!("{client}'s balance check"),
     };
     match (&state.status, &answer.claim) {
-        (Status::Done { verdict, .. }, _) => done(&what, state, verdict),
+        (Status::Done { verdict, .. }, _) => done(&name, state, verdict),
         (Status::Pending, Claim::Waits { stuck_at: Some(at), .. }) => {
-            format!("{what} is stuck because {}.", halted(simulation.world(), *at))
+            format!("{name} is stuck because {}.", halted(simulation.world(), *at))
         }
-        (Status::Pending, Claim::Waits { stage, .. }) => waits(simulation, &what, state, *stage),
-        (Status::Pending, _) => format!("{what} waits for an answer."),
+        (Status::Pending, Claim::Waits { stage, .. }) => waits(simulation, &name, state, *stage),
+        (Status::Pending, _) => format!("{name} waits for an answer."),
     }
 }
 
-/// Words the reply that a request got. `what` names the request: `Alice's payment`.
-fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
+/// Words the reply that a request got. `name` names the request: `Alice's payment`.
+fn done(name: &str, state: &RequestState, verdict: &Verdict) -> String {
     let client = state.request.id.client;
     match (verdict, state.request.operation) {
         (Verdict::Committed { height: index }, Operation::Transfer { to, amount }) => {
             format!("{client} paid {to} {amount}. A leader committed it in block {index}.")
         }
         (Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. }, _) => {
-            format!("{what} was refused for insufficient funds: the balance was {balance}.")
+            format!("{name} was refused for insufficient funds: the balance was {balance}.")
         }
         (Verdict::Balance { committed, height: index, .. }, _) => {
             format!("{client}'s balance was {committed} as of block {index}.")
         }
         (Verdict::Invalid { reason: Invalid::AboveSupply }, _) => format!(
-            "{what} is more than the bank holds. It was refused before mining, so it is not in any block."
+            "{name} is more than the bank holds. It was refused before mining, so it is not in any block."
         ),
-        (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
+        (Verdict::Invalid { reason }, _) => format!("{name} was refused because {reason}."),
         (Verdict::Stale { .. }, _) => {
-            format!("The outcome of {what} is unknown. Check the balance before paying again.")
+            format!("The outcome of {name} is unknown. Check the balance before paying again.")
         }
-        _ => format!("{what} was answered."),
+        _ => format!("{name} was answered."),
     }
 }
 
 /// Says where a pending request is.
-fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage) -> String {
+fn waits(simulation: &Simulation, name: &str, state: &RequestState, stage: Stage) -> String {
     let client = state.request.id.client;
     match stage {
-        Stage::Nowhere => format!("No server has {what}. {client} will ask again."),
-        Stage::OnItsWay(to) => format!("{what} is on its way to {to}."),
-        Stage::SentAway(from) => format!("{from} is too busy for {what}. {client} will ask again."),
-        Stage::Held(at) => format!("{what} waits at {at}, which knows no leader."),
-        Stage::InLine(at) => format!("{what} is queued for {at}'s next block."),
-        Stage::Mining(at, index) => format!("{at} is mining block {index} with {what}."),
+        Stage::Nowhere => format!("No server has {name}. {client} will ask again."),
+        Stage::OnItsWay(to) => format!("{name} is on its way to {to}."),
+        Stage::SentAway(from) => format!("{from} is too busy for {name}. {client} will ask again."),
+        Stage::Held(at) => format!("{name} waits at {at}, which knows no leader."),
+        Stage::InLine(at) => format!("{name} is queued for {at}'s next block."),
+        Stage::Mining(at, index) => format!("{at} is mining block {index} with {name}."),
         Stage::Reading(at) => {
             format!("{at} makes sure that its chain is up to date before it answers {client}.")
         }
-        Stage::Decided => format!("The bank is done with {what}, but {client} has no answer yet."),
+        Stage::Decided => format!("The bank is done with {name}, but {client} has no answer yet."),
         Stage::InLog(at, index) => match leader(simulation.world()) {
-            Some(leader) if leader.id() == at => replicating(simulation, what, leader, index),
+            Some(leader) if leader.id() == at => replicating(simulation, name, leader, index),
             Some(leader) => {
                 let leader = leader.id();
-                format!("{what} is only in {at}'s block {index}. {leader} leads now, without it.")
+                format!("{name} is only in {at}'s block {index}. {leader} leads now, without it.")
             }
-            None => format!("{what} is in block {index}, which waits because there is no leader."),
+            None => format!("{name} is in block {index}, which waits because there is no leader."),
         },
     }
 }
@@ -180,24 +180,24 @@ fn halted(world: &World, id: ServerId) -> String {
 }
 
 /// Describes a payment in a block that the leader is replicating.
-fn replicating(simulation: &Simulation, what: &str, server: &Server, index: Index) -> String {
+fn replicating(simulation: &Simulation, name: &str, server: &Server, index: Index) -> String {
     let leader = server.id();
     let Some(block) = server.block_at(index) else {
-        return format!("{what} is in block {index}.");
+        return format!("{name} is in block {index}.");
     };
     match block_copies(simulation, block).missing() {
         0 if block.term() < server.raft().term() => {
-            format!("{what} is in block {index}, which waits for a block of {leader}'s own term.")
+            format!("{name} is in block {index}, which waits for a block of {leader}'s own term.")
         }
         0 if why::awaits_signatures(simulation.world().config().rules, server, index) => {
             format!(
-                "{what} is in block {index}. {leader} waits until a majority has signed the same block."
+                "{name} is in block {index}. {leader} waits until a majority has signed the same block."
             )
         }
         0 => format!(
-            "{what} is in block {index}. Enough servers have it, and {leader} will soon know."
+            "{name} is in block {index}. Enough servers have it, and {leader} will soon know."
         ),
-        more => format!("{what} is in block {index}, which needs {}.", more_copies(more)),
+        more => format!("{name} is in block {index}, which needs {}.", more_copies(more)),
     }
 }
 

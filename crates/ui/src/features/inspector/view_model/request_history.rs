@@ -74,6 +74,6 @@ pub(crate) fn cut_off(simulation: &Simulation, server: ServerId) -> Option<Cause
 /// Finds the event at which the block with this hash was mined.
 pub(crate) fn mined<'a>(events: impl Iterator<Item = &'a Event>, hash: Hash) -> Option<&'a Event> {
     events.into_iter().find(
-        |event| matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. }) if block.hash() == hash),
+        |event| matches!(&event.kind, EventKind::Server(_, Fact::Mined { block, .. }) if block.hash() == hash),
     )
 }

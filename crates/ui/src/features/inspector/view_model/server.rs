@@ -46,9 +46,9 @@ pub(crate) fn of(
     };
     facts.extend(disk_speed(world, id));
     Inspector {
-        ask: Some(Question::Server(id)),
+        question: Some(Question::Server(id)),
         facts,
-        deeds: actions::of_server(offered),
+        actions: actions::of_server(offered),
         tricks: tricks(world, id),
         chain: chain(simulation, id, paged_to, None),
         paper: Some(paper::of_server(world, id, node)),
@@ -72,7 +72,7 @@ fn disk_speed(world: &World, id: ServerId) -> Option<Fact> {
 }
 
 fn down_since(trace: &Trace, id: ServerId) -> Option<Fact> {
-    let ended = trace.iter().rev().find(|event| match &event.what {
+    let ended = trace.iter().rev().find(|event| match &event.kind {
         EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => *server == id,
         _ => false,
     })?;
@@ -109,7 +109,7 @@ fn last_contact<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a 
     use raftbank_raft::Message::{AppendEntries, InstallSnapshot};
     let leader = server.raft().leader()?;
     let (from, to) = (Endpoint::Server(leader), Endpoint::Server(server.id()));
-    let event = trace.iter().rev().find(|event| match &event.what {
+    let event = trace.iter().rev().find(|event| match &event.kind {
         EventKind::Arrived(envelope) if (envelope.from, envelope.to) == (from, to) => {
             matches!(&*envelope.packet, Raft(AppendEntries(_) | InstallSnapshot(_), _))
         }
@@ -256,19 +256,24 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
         let commands = vec![Command::Rules(world.config().rules.with(Rule::Signatures))];
         let name = "Turn on signatures first";
         let about = "the same run again, in which lies can be proved";
-        return vec![TrickChoice { name, about, is_told: false, does: commands }];
+        return vec![TrickChoice { name, about, is_told: false, commands: commands }];
     }
     // Close the inspector, so that the lie's effect is visible in the sidebar. That comes first,
     // because a command after the lie would decline the question about a backup.
     let lie = |trick| vec![Command::Select(None), Command::Act(Action::Lie { server, trick })];
     let choice = |trick: Trick| {
         let (name, about) = name_and_effect(trick);
-        TrickChoice { name, about, is_told: node.tricks().contains(&trick), does: lie(Some(trick)) }
+        TrickChoice {
+            name,
+            about,
+            is_told: node.tricks().contains(&trick),
+            commands: lie(Some(trick)),
+        }
     };
     let mut choices: Vec<TrickChoice> = Trick::ALL.into_iter().map(choice).collect();
     if !node.tricks().is_empty() {
         let (name, about) = ("Be honest again", "what it has signed can still convict it");
-        choices.push(TrickChoice { name, about, is_told: false, does: lie(None) });
+        choices.push(TrickChoice { name, about, is_told: false, commands: lie(None) });
     }
     choices
 }

@@ -56,7 +56,7 @@ pub fn LearnPage(props: &Props) -> Html {
             && let Some(lesson) =
                 search_results(learn, &value_of(&event)).unwrap_or_default().first()
         {
-            send.emit(Command::Lesson(lesson.entry.name));
+            send.emit(Command::OpenLesson(lesson.entry.name));
         }
     });
     let found = search_results(learn, &search);
@@ -102,8 +102,8 @@ pub fn LearnPage(props: &Props) -> Html {
                     </ol>
                 }
                 <p class="own">
-                    <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
-                    <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
+                    <button type="button" class="why" onclick={press(send, Command::OpenLesson(TOUR))}>{ "Take the tour" }</button>
+                    <button type="button" class="why" onclick={press(send, Command::OpenLesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
                     if learn.can_delete {
                         <button type="button" class="why" onclick={ask_to_delete(send)}>{ "Delete your progress" }</button>
@@ -125,8 +125,8 @@ fn search_results(learn: &Learn, search: &str) -> Option<Vec<Lesson>> {
 
 fn resume_card(resume: &Resume, send: &Callback<Command>) -> Html {
     html! {
-        <button type="button" class="resume" onclick={press(send, Command::Lesson(resume.entry.name))}>
-            <span>{ resume.why }</span><b>{ typeset(resume.entry.title) }</b><span>{ &resume.says }</span>
+        <button type="button" class="resume" onclick={press(send, Command::OpenLesson(resume.entry.name))}>
+            <span>{ resume.why }</span><b>{ typeset(resume.entry.title) }</b><span>{ &resume.text }</span>
         </button>
     }
 }
@@ -158,7 +158,7 @@ fn sections(progress: &Progress) -> Vec<Section> {
         icon: icon::of(row.chapter),
         name: row.chapter.name(),
         summary: row.chapter.summary(),
-        subtitle: row.says,
+        subtitle: row.text,
         lessons: row.lessons,
         is_here: row.is_here,
         is_numbered: false,
@@ -231,7 +231,7 @@ fn link(lesson: &Lesson, with_summary: bool, send: &Callback<Command>) -> Html {
         State::Done => ("done", ", done"),
     };
     html! {
-        <button type="button" {class} onclick={press(send, Command::Lesson(lesson.entry.name))}>
+        <button type="button" {class} onclick={press(send, Command::OpenLesson(lesson.entry.name))}>
             <i>{ if lesson.state == State::Done { Icon::Tick.view() } else { Html::default() } }</i>
             <b>{ typeset(lesson.entry.title) }</b><span class="sr">{ state }</span>
             if with_summary {

@@ -19,7 +19,7 @@ use raftbank_sim::trace::{Event, EventKind};
 /// Whether an event opens the window for the move that a missing rule allows.
 pub(crate) fn is_cue(event: &Event, world: &World) -> bool {
     let is_off = |rule| !world.config().rules.is_on(rule);
-    match &event.what {
+    match &event.kind {
         EventKind::Server(_, Fact::Replied(reply)) => {
             is_off(Rule::ExactlyOnce) && matches!(reply.verdict, Verdict::Committed { .. })
         }

@@ -176,7 +176,7 @@ fn solution(page: ChallengePage, player: &LessonPlayer) -> ChallengePage {
 fn choice(page: ChallengePage, player: &LessonPlayer, current: Round) -> ChallengePage {
     let rounds = Round::all(player.prepared()).enumerate();
     let suggestion = |(index, round): (usize, Round)| {
-        let (rule, command) = (round.rule()?, Command::Story(LessonCommand::Round(index)));
+        let (rule, command) = (round.rule()?, Command::Lesson(LessonCommand::Round(index)));
         let name = rules::demo_lesson(rule).map_or(rules::label(rule), |lesson| lesson.title);
         let about = format!("Without this rule, {}", rules::risk(rule).to_lowercase());
         Some(Suggestion::new(Icon::Warning, typeset(name), about, command))

@@ -84,7 +84,7 @@ fn open(
     let hint = if progress.has_hint { goal.hint.as_ref() } else { None };
     let mut buttons = buttons(progress);
     if is_split(world) {
-        let open_links = Command::Dock(WorkspaceCommand::Open(Tab::Links));
+        let open_links = Command::Workspace(WorkspaceCommand::Open(Tab::Links));
         buttons.insert(1, FooterButton::new("Show links", ButtonStyle::Bare, open_links));
     }
     ChallengePage {

@@ -84,7 +84,7 @@ impl RoundProgress {
 /// Whether an event can change the losses. Heartbeats and timers, which are most events, cannot.
 fn may_reveal_loss(event: &Event) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Acted(_)
             | EventKind::Client(..)
             | EventKind::Server(_, Fact::Committed(_) | Fact::Truncated(_) | Fact::EnteredTerm(_))

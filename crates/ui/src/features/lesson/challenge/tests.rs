@@ -125,7 +125,7 @@ fn faults_are_counted_and_lose_nothing_with_all_rules_on() {
     assert_eq!(visit.counters(), "0 faults, 0 coins lost");
     assert!(!visit.allows("lie S1 two-chains") && !visit.allows("chaos hostile"));
     let offer = |visit: &Visit| {
-        visit.narration().footer.ways.pop().map(|button| (button.name, button.look))
+        visit.narration().footer.buttons.pop().map(|button| (button.name, button.style))
     };
     assert_eq!(offer(&visit), Some(("Switch off a rule".to_owned(), ButtonStyle::Button)));
 
@@ -172,7 +172,7 @@ fn each_rule_on_offer_loses_money_and_is_named() {
     ];
     assert_eq!(offers.len(), reports.len());
     for (offer, report) in offers.into_iter().zip(reports) {
-        let Some(Command::Story(LessonCommand::Round(index))) = offer.command else {
+        let Some(Command::Lesson(LessonCommand::Round(index))) = offer.command else {
             panic!("{} starts no round", offer.name)
         };
         let request = first.player.start_round(index, &first.simulation);

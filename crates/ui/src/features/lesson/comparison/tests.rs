@@ -111,8 +111,8 @@ fn the_lesson_quotes_the_bitcoin_papers_approximation() {
 fn only_the_courses_own_text_has_the_offer_and_it_is_the_main_button() {
     for ending in &ENDINGS {
         let (page, _) = last_page(ending.lesson, course(ending.lesson));
-        assert_eq!(page.offer.unwrap().buttons[0].look, ButtonStyle::Main);
-        assert!(page.footer.ways.iter().all(|button| button.look != ButtonStyle::Main));
+        assert_eq!(page.offer.unwrap().buttons[0].style, ButtonStyle::Main);
+        assert!(page.footer.buttons.iter().all(|button| button.style != ButtonStyle::Main));
     }
     assert_eq!(last_page(CONFIRMATIONS, Source::Text(String::new())).0.offer, None);
     assert_eq!(last_page("terms", course("terms")).0.offer, None);

@@ -113,8 +113,8 @@ pub(super) fn narration(
     let task = TASKS[step];
 
     // Whether the step's last button is Next or Skip depends on the task here.
-    page.footer.ways.pop();
-    page.footer.ways.push(next_or_skip(progress.result.is_some() || progress.has_stopped()));
+    page.footer.buttons.pop();
+    page.footer.buttons.push(next_or_skip(progress.result.is_some() || progress.has_stopped()));
     if progress.stage == Stage::Failed {
         page.headline = BEYOND_REPAIR.to_owned();
     }

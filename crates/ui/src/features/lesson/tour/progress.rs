@@ -135,7 +135,7 @@ impl TourProgress {
         let (world, trace) = (simulation.world(), simulation.trace());
         let previous = self.stop.as_ref().map(|stop| stop.kind);
         let mut events = trace.after(std::mem::replace(&mut self.event, trace.last_id()));
-        let reached = events.find_map(|event| Stop::at(&event.what, task, previous, simulation));
+        let reached = events.find_map(|event| Stop::at(&event.kind, task, previous, simulation));
         if previous.is_none() && reached.is_none() {
             return false;
         }

@@ -181,7 +181,7 @@ fn votes(sent: &Envelope, previous: Option<StopKind>, simulation: &Simulation) -
 fn supporters(term: Term, simulation: &Simulation) -> Map<ServerId, Set<ServerId>> {
     let mut supporters: Map<ServerId, Set<ServerId>> = Map::new();
     for event in simulation.trace().iter() {
-        let EventKind::Sent(sent) = &event.what else { continue };
+        let EventKind::Sent(sent) = &event.kind else { continue };
         if let Some(vote) = Vote::granted_in(sent).filter(|vote| vote.term == term) {
             supporters.entry(vote.candidate).or_default().insert(vote.voter);
         } else if let Packet::Raft(Message::RequestVote(request), _) = &*sent.packet
@@ -196,7 +196,7 @@ fn supporters(term: Term, simulation: &Simulation) -> Map<ServerId, Set<ServerId
 
 /// Stops at a victory, if the trace still has the votes that reached the winner.
 fn majority(winner: ServerId, term: Term, simulation: &Simulation) -> Option<Stop> {
-    let arrived = simulation.trace().iter().filter_map(|event| match &event.what {
+    let arrived = simulation.trace().iter().filter_map(|event| match &event.kind {
         EventKind::Arrived(envelope) => Vote::granted_in(envelope),
         _ => None,
     });

@@ -149,7 +149,7 @@ impl Visit {
         for _ in 0..200 {
             self.wait(reading);
             let narration = self.narration();
-            let onward = narration.footer.ways.last().expect("a button leads on");
+            let onward = narration.footer.buttons.last().expect("a button leads on");
             if onward.name == "Next" && !is_under_way(&self.player) {
                 return pressed;
             }
@@ -160,7 +160,7 @@ impl Visit {
             pressed.push(prompt.name);
             match prompt.command {
                 Command::Act(action) => self.act(action),
-                Command::Story(command) => self.go(command),
+                Command::Lesson(command) => self.go(command),
                 _ => self.player.observe_tour(self.branches.shown(), true),
             }
         }

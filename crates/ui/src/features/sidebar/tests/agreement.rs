@@ -25,7 +25,9 @@ use test_effort::effort;
 
 fn inspector(simulation: &Simulation, id: ServerId) -> String {
     let selection = Some(Selection::Server(id));
-    Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None).unwrap().say
+    Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None)
+        .unwrap()
+        .explanation
 }
 
 fn ledger_text(bank: &Branches) -> String {
@@ -71,7 +73,7 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
     assert_eq!(
         Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None)
             .unwrap()
-            .say,
+            .explanation,
         "S5 may drop this block, because the leader has another block\u{a0}2."
     );
 }
@@ -157,7 +159,7 @@ fn check_blocks(bank: &Branches, diagram: &ClusterDiagram, context: &str) {
         match why::answer(world, bank.shown().trace(), &question).claim {
             why::Claim::Committed { .. } => assert_ne!(mark.state, BlockState::Open, "{context}"),
             why::Claim::NotCommitted { .. } => {
-                assert_ne!(mark.state, BlockState::Final, "{context}")
+                assert_ne!(mark.state, BlockState::Committed, "{context}")
             }
             _ => {}
         }

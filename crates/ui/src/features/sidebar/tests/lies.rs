@@ -29,7 +29,7 @@ fn check(narration: &Alarm, expected: &Expect) {
     let mut text = format!("{}\n{}\n", narration.title.text, narration.headline);
     text += narration.explanation.as_deref().unwrap_or_default();
     for card in &narration.signed {
-        text += &format!("\n[{}] {}", card.to, card.says);
+        text += &format!("\n[{}] {}", card.to, card.text);
         card.rows.iter().for_each(|(what, value)| text += &format!("; {what}: {value}"));
     }
     for suggestion in &narration.suggestions {

@@ -22,7 +22,7 @@ fn narrated(rule: Rule) -> String {
     assert_eq!(again.name, "Run it again with the rule on");
     let Some(Command::Jump(event)) = go.command else { panic!("{go:?}") };
     assert!(simulation.trace().get(EventId(event)).is_some(), "the event is not in the trace");
-    format!("{}\n- {}: {}\n  {}\n", narration.headline, go.name, go.about, narration.footer.says)
+    format!("{}\n- {}: {}\n  {}\n", narration.headline, go.name, go.about, narration.footer.text)
 }
 
 #[test]

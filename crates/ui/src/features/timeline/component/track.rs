@@ -29,7 +29,7 @@ const TIMES_WIDTH_MIN: f64 = 400.0;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The overview of the run to draw.
-    pub film: Track,
+    pub track: Track,
     /// The time range that the workspace shows, unless that is the whole run.
     #[prop_or_default]
     pub window: Option<Window>,
@@ -40,7 +40,7 @@ pub struct Props {
 
 #[component]
 pub fn TrackView(props: &Props) -> Html {
-    let (track, send) = (&props.film, &props.send);
+    let (track, send) = (&props.track, &props.send);
     let width = use_state_eq(|| 1000.0_f64);
     let node = use_size({
         let width = width.setter();
@@ -75,13 +75,13 @@ pub fn TrackView(props: &Props) -> Html {
     html! {
         <div ref={node} class="track">
             <input type="range" aria-label="Moment" min="0" max={SLIDER_STEPS.to_string()} step="1"
-                value={((track.head * SLIDER_STEPS) as u32).to_string()} aria-valuetext={track.says.clone()} {oninput} {onkeydown} />
+                value={((track.head * SLIDER_STEPS) as u32).to_string()} aria-valuetext={track.text.clone()} {oninput} {onkeydown} />
             <svg aria-hidden="true">
                 if let Some((from, to)) = props.window.map(|window| track.stretch(&window)) {
                     <rect class="window" x={x(from)} y="0" width={x(to - from)} height="52" rx="6" />
                 }
                 <path class="base" d={lines(&track.leaderless, &at, TOP + HEIGHT / 2.0, 6.0)} />
-                <>{ for track.reigns.iter().map(|span| view_leader(span, track, &at)) }</>
+                <>{ for track.leader_spans.iter().map(|span| view_leader(span, track, &at)) }</>
                 if track.head < track.end {
                     <rect class="ahead" x={x(track.head)} y={TOP.to_string()} width={x(track.end - track.head)} height={HEIGHT.to_string()} />
                 }
@@ -166,7 +166,7 @@ fn view_marker(marker: TrackMarker, at: f64) -> Html {
     let x = tenths(at);
     let (class, d) = match marker {
         TrackMarker::Crash => ("crash", format!("M{x} 14m-5 0 10 10m0-10-10 10")),
-        TrackMarker::BrokenPromise => ("bad-mark", format!("M{x}-8l7 12h-14z")),
+        TrackMarker::Violation => ("bad-mark", format!("M{x}-8l7 12h-14z")),
         TrackMarker::Fork => ("forked", format!("M{x} 8v22M{x}-5.5m-3 0h12m-9 0c3 0 2 7 9 7")),
     };
     html! { <path {class} {d} /> }

@@ -46,7 +46,7 @@ pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) ->
 fn search(chain: &Chain, send: &Callback<Command>) -> Html {
     let onkeydown = on(send.clone(), |send, event: KeyboardEvent| {
         if event.key() == "Enter" {
-            send.emit(Command::Dock(WorkspaceCommand::Find(value_of(&event))));
+            send.emit(Command::Workspace(WorkspaceCommand::Find(value_of(&event))));
         }
     });
     html! {

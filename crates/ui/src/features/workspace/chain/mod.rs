@@ -78,7 +78,7 @@ type Selected = Option<(ServerId, Index)>;
 
 /// Builds the view model for the displayed moment.
 pub fn chain(branches: &Branches, state: &UiState) -> Chain {
-    let pane = state.dock.chain;
+    let pane = state.workspace.chain;
     let logs = Logs::with_commits(branches.shown());
     let main = MainChain::agreed(&logs);
     let selected = state.selection.and_then(Selection::block);
@@ -112,7 +112,7 @@ pub fn chain(branches: &Branches, state: &UiState) -> Chain {
         balances: balances::after(&logs, index.map(Index), view.commit_index(), edit),
         rows: rows.into_iter().flatten().collect(),
         dropped: dropped::branches(branches, &logs, excluded, selected),
-        answer: state.dock.search.answer.clone(),
+        answer: state.workspace.search.answer.clone(),
         heights,
         columns: columns(pane.size.0),
     }

@@ -163,7 +163,7 @@ pub fn charts(branches: &Branches, state: &UiState) -> Charts {
     // limited to the trace.
     let run = branches.viewed().history().tip();
     let horizon = TimeBounds { end: run.world().now(), ..TimeBounds::of_run(branches) };
-    let mut axis = Axis::new(state.dock.axis, horizon, None);
+    let mut axis = Axis::new(state.workspace.axis, horizon, None);
     if axis.window.span() < WINDOW_MIN && !axis.is_whole() {
         let from = Time(axis.window.to.0.saturating_sub(WINDOW_MIN.0));
         axis.window = Window { from, to: from + WINDOW_MIN };

@@ -27,7 +27,7 @@ impl Levels {
         let mut level = pending(simulation.world()) as f64;
         let mut changes = Vec::new();
         for event in trace.since(from).rev() {
-            let change = match event.what {
+            let change = match event.kind {
                 EventKind::Client(_, ClientEvent::Submitted { .. }) => 1.0,
                 EventKind::Client(_, ClientEvent::Answered { .. }) => -1.0,
                 _ => continue,

@@ -37,7 +37,8 @@ fn charts_show_load_and_then_a_partition() {
     assert!(after.clone().count() > 3 && after.clone().all(|point| point.value.is_none()));
     let led: Vec<Time> =
         bank.viewed().history().leader_spans().iter().map(|period| period.span.from).collect();
-    let drawn: Vec<Time> = charts.faults.reigns.iter().map(|period| period.spell.from).collect();
+    let drawn: Vec<Time> =
+        charts.faults.leader_spans.iter().map(|period| period.span.from).collect();
     assert_eq!(drawn, led);
 }
 
@@ -48,7 +49,7 @@ fn the_number_of_points_is_bounded_at_any_zoom() {
     let whole = charts(&bank, &UiState::default());
     assert!((32..=130).contains(&whole.charts[0].points.len()));
     let mut watch = UiState::default();
-    watch.dock.axis = View::Latest(raftbank_bank::base::Span::ms(10));
+    watch.workspace.axis = View::Latest(raftbank_bank::base::Span::ms(10));
     let near = charts(&bank, &watch);
     assert!((8..=12).contains(&near.charts[0].points.len()));
     assert!(near.charts[3].at(Time(199_000_000)).is_some(), "heartbeats never stop");
@@ -127,7 +128,7 @@ fn a_bank_without_events_keeps_its_last_values() {
     let whole = charts(&bank, &UiState::default());
     assert_eq!(waiting(&whole).points.last().and_then(|point| point.value), Some(0.0));
     let mut watch = UiState::default();
-    watch.dock.axis = View::Latest(Span::secs(4));
+    watch.workspace.axis = View::Latest(Span::secs(4));
     let disk = charts(&bank, &watch).charts[5].at(at(20_000));
     assert!(disk > Some(0.0) && disk == whole.charts[5].at(at(21_000)), "{disk:?}");
 }

@@ -57,7 +57,7 @@ fn verdict_summary(verdict: &Verdict, send: &Callback<Command>) -> Html {
             holds(format!("Linearizable: all {all} responses fit one order"))
         }
         Verdict::Broken { what: description, event, request } => {
-            let jump = Command::Dock(WorkspaceCommand::Jump(*event));
+            let jump = Command::Workspace(WorkspaceCommand::Jump(*event));
             let show = press_all(send, &[jump, Command::Select(request.map(Selection::Request))]);
             html! {
                 <button class="broken" title={description.clone()} onclick={show}>{ "Not linearizable: see the first wrong response" }</button>
@@ -84,8 +84,8 @@ pub(crate) fn charts(charts: &Charts) -> Html {
 /// Renders the kinds of fault and the leaders in the visible range.
 pub fn faults(faults: &Faults) -> Html {
     let fault_names: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
-    let older = faults.reigns.len().saturating_sub(LEADERS_MAX);
-    let leader_entry = |LeaderSpan { leader, spell: span }: &LeaderSpan| {
+    let older = faults.leader_spans.len().saturating_sub(LEADERS_MAX);
+    let leader_entry = |LeaderSpan { leader, span: span }: &LeaderSpan| {
         let class = classes!("leader-span", term_tint(span.term));
         let label = format!("{leader} leads term {}", span.term);
         html! { <em key={label.clone()}>{ sign(class, "M0 5h14v4h-14z", label) }</em> }
@@ -95,7 +95,7 @@ pub fn faults(faults: &Faults) -> Html {
             if !fault_names.is_empty() {
                 <em>{ sign("shade", "M0 0h14v14h-14z", fault_names.join(", ")) }</em>
             }
-            <>{ for faults.reigns[older..].iter().map(leader_entry) }</>
+            <>{ for faults.leader_spans[older..].iter().map(leader_entry) }</>
         </>
     }
 }

@@ -24,14 +24,14 @@ const LEGEND: [(Activity, &str); 5] = [
 /// Renders the view: a toolbar with the legend, the list of requests, and the chart.
 pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
     // `way` is the chart of the followed request.
-    let Some(chart) = &model.way else {
+    let Some(chart) = &model.waterfall else {
         return html! { <p class="nothing">{ "No requests yet." }</p> };
     };
     let state = model.state;
     let state_of_block =
         if chart.committed.is_some() { EntryState::Committed } else { EntryState::Unknown };
     let toggle = |label: &'static str, is_on: bool, next: FollowState| {
-        let onclick = press(send, Command::Dock(WorkspaceCommand::Follow(next)));
+        let onclick = press(send, Command::Workspace(WorkspaceCommand::Follow(next)));
         html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
     let listed = |listed: &RequestItem| {
@@ -68,7 +68,7 @@ struct RequestProps {
 #[component]
 fn ListedRequest(RequestProps { listed, send }: &RequestProps) -> Html {
     let onclick = press(send, Command::Select(Some(Selection::Request(listed.id))));
-    let name = format!("{} {} {}", listed.id.client, listed.what, listed.took);
+    let name = format!("{} {} {}", listed.id.client, listed.operation, listed.took);
     let status = listed.summary.status;
     html! {
         <li>
@@ -79,7 +79,7 @@ fn ListedRequest(RequestProps { listed, send }: &RequestProps) -> Html {
                     if let (true, Operation::Transfer { to, amount }) = (status.is_refused(), listed.summary.operation) {
                         <s>{ amount }</s>{ format!(" to {to}") }
                     } else {
-                        { &listed.what }
+                        { &listed.operation }
                     }
                 </span>
                 <em>{ &listed.took }</em>
@@ -116,7 +116,7 @@ fn row(row: &Row, send: &Callback<Command>) -> Html {
     html! {
         <li>
             if let Some(event) = row.event {
-                <button type="button" title="Go to the moment it begins" onclick={press(send, Command::Dock(WorkspaceCommand::Jump(event)))}>{ &row.name }</button>
+                <button type="button" title="Go to the moment it begins" onclick={press(send, Command::Workspace(WorkspaceCommand::Jump(event)))}>{ &row.name }</button>
             } else {
                 <span>{ &row.name }</span>
             }

@@ -20,7 +20,7 @@ pub struct Follow {
     /// Recent requests, newest first.
     pub requests: Vec<RequestItem>,
     /// The chart of the followed request, if there is one.
-    pub way: Option<Waterfall>,
+    pub waterfall: Option<Waterfall>,
     pub state: FollowState,
 }
 
@@ -29,7 +29,7 @@ pub struct Follow {
 pub struct RequestItem {
     pub id: RequestId,
     /// The operation, such as `pays Bob 4` or `150 to Bob, refused: insufficient funds`.
-    pub what: String,
+    pub operation: String,
     pub summary: RequestSummary,
     /// The latency, such as `118 ms`. A pending request has `46 ms so far` if it is followed, and
     /// otherwise its start, such as `at 2.418 s`.

@@ -18,9 +18,9 @@ fn render(follow: &Follow) -> String {
     let mut text = String::new();
     for request in &follow.requests {
         let sign = if request.is_followed { "*" } else { " " };
-        text += &format!("{sign} {} {}, {}\n", request.id, request.what, request.took);
+        text += &format!("{sign} {} {}, {}\n", request.id, request.operation, request.took);
     }
-    if let Some(chart) = &follow.way {
+    if let Some(chart) = &follow.waterfall {
         let ticks: Vec<String> =
             chart.ticks.iter().map(|(at, label)| format!("{label} at {at}")).collect();
         text += &format!("{}: {}\n", chart.title, ticks.join(", "));
@@ -114,7 +114,9 @@ fn the_longest_wait_is_followed_unless_another_is_chosen() {
     }
     let followed = |state| {
         let all = view(bank.shown(), state).requests.into_iter();
-        all.filter(|request| request.is_followed).map(|request| request.what).collect::<Vec<_>>()
+        all.filter(|request| request.is_followed)
+            .map(|request| request.operation)
+            .collect::<Vec<_>>()
     };
     assert_eq!(followed(FollowState::default()), ["pays Bob 2"]);
     let all = view(bank.shown(), FollowState::default()).requests;

@@ -46,7 +46,7 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
         RequestItem {
             id: request.request.id,
             summary,
-            what: match request.request.operation {
+            operation: match request.request.operation {
                 _ if summary.status.is_refused() || summary.status == RequestStatus::Unknown => {
                     summary.text()
                 }
@@ -69,7 +69,7 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
     let request = requests.get(followed);
     Follow {
         requests: listed.map(list_entry).collect(),
-        way: request.and_then(|request| waterfall(simulation, request, state.is_zoomed)),
+        waterfall: request.and_then(|request| waterfall(simulation, request, state.is_zoomed)),
         state: FollowState { request: chosen.and(state.request), ..state },
     }
 }
@@ -195,13 +195,13 @@ impl WaterfallBuilder<'_> {
     /// Returns the sender of the message whose arrival ended a leg, or caused its last event.
     fn last_sender(&self, leg: &Leg) -> Option<Endpoint> {
         let last = self.trace.get(*leg.moments.get(1)?)?;
-        let cause = || self.trace.get(last.cause?)?.what.envelope();
-        Some(last.what.envelope().or_else(cause)?.from)
+        let cause = || self.trace.get(last.cause?)?.kind.envelope();
+        Some(last.kind.envelope().or_else(cause)?.from)
     }
 
     /// Returns the event that starts (0) or ends (1) a phase.
     fn event_kind(&self, leg: &Leg, index: usize) -> Option<&EventKind> {
-        self.trace.get(*leg.moments.get(index)?).map(|event| &event.what)
+        self.trace.get(*leg.moments.get(index)?).map(|event| &event.kind)
     }
 
     /// Returns the time at which a phase starts (0) or ends (1).

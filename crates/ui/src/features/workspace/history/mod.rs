@@ -84,8 +84,11 @@ pub enum Kind {
 pub fn history(branches: &Branches, state: &UiState) -> History {
     // This is usually the end of the run, so that events after a past moment are visible too.
     let simulation = source(branches);
-    let axis =
-        Axis::new(state.dock.axis, TimeBounds::of(branches), Some(usual_span(simulation.world())));
+    let axis = Axis::new(
+        state.workspace.axis,
+        TimeBounds::of(branches),
+        Some(usual_span(simulation.world())),
+    );
 
     // A violation singles out two operations: the wrong one, and one that proves it wrong.
     let found = find(simulation, &axis.window);
@@ -153,7 +156,7 @@ fn verdict(simulation: &Simulation) -> Verdict {
     let mut verdicts = simulation.checkers().verdicts();
     let result = verdicts.find(|verdict| verdict.property == Property::Linearizability);
     if let Some(first) = result.and_then(|result| result.violation) {
-        let what = sentence(&first.what);
+        let what = sentence(&first.text);
         return Verdict::Broken { what, event: first.event.0, request: first.request };
     }
     let buckets = simulation.metrics().buckets();

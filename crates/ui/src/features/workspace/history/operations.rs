@@ -157,7 +157,7 @@ impl Search {
     }
 
     fn record(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Client(_, ClientEvent::Submitted { request, .. }) => {
                 self.asked(request.id, request.operation, event.at);
             }

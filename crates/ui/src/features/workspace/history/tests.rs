@@ -9,7 +9,7 @@ use expect_test::expect;
 /// Builds the view model for the whole run.
 fn whole(bank: &Bank) -> History {
     let mut watch = UiState::default();
-    watch.dock.axis = View::Whole;
+    watch.workspace.axis = View::Whole;
     history(bank, &watch)
 }
 
@@ -24,8 +24,8 @@ fn render(history: &History) -> String {
         let (from, to) = (fault.from.0 / 1000, fault.to.0 / 1000);
         text += &format!("{} {} {from}-{to}\n", fault.kind.name(), fault.server);
     }
-    for period in &history.faults.reigns {
-        text += &format!("{} leads from {}\n", period.leader, period.spell.from.0 / 1000);
+    for period in &history.faults.leader_spans {
+        text += &format!("{} leads from {}\n", period.leader, period.span.from.0 / 1000);
     }
     text
 }

@@ -92,7 +92,7 @@ pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection
 /// Returns the prevLogIndex of a message, if it is an AppendEntries.
 fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
     let in_flight = simulation.world().flight(message).map(|flight| &flight.packet);
-    let mut envelopes = simulation.trace().iter().rev().filter_map(|event| event.what.envelope());
+    let mut envelopes = simulation.trace().iter().rev().filter_map(|event| event.kind.envelope());
     let mut in_trace = || envelopes.find(|envelope| envelope.message == message);
     match &**in_flight.or_else(|| Some(&in_trace()?.packet))? {
         Packet::Raft(Message::AppendEntries(append), _) => Some(append.prev_log.index.0),
@@ -421,7 +421,7 @@ impl Ledger {
     /// server.
     pub(crate) fn with_spotlight(mut self, emphasis: &Emphasis) -> Self {
         let is_on_server =
-            emphasis.lit.iter().any(|endpoint| matches!(endpoint, Endpoint::Server(_)));
+            emphasis.highlighted.iter().any(|endpoint| matches!(endpoint, Endpoint::Server(_)));
         for (line, (id, _)) in self.lines.iter_mut().skip(1).zip(&self.logs) {
             line.is_dimmed = is_on_server && emphasis.dims(Endpoint::Server(*id));
         }

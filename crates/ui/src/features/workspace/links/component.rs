@@ -118,15 +118,15 @@ fn messages(links: &Links, send: &Callback<Command>) -> Html {
 
 /// Renders a message in flight, with the buttons that drop, delay and duplicate it.
 fn message(message: &InFlightMessage) -> Html {
-    let InFlightMessage { id, way, name, .. } = message;
+    let InFlightMessage { id, direction, name, .. } = message;
     let action = |verb: &str, label: &'static str| {
-        html! { <button type="button" value={format!("{verb} {}", id.0)} aria-label={format!("{label}: {name}, {way}")}>{ label }</button> }
+        html! { <button type="button" value={format!("{verb} {}", id.0)} aria-label={format!("{label}: {name}, {direction}")}>{ label }</button> }
     };
     html! {
         <li key={id.0} class={message.is_selected.then_some("mine")}>
             <button type="button" value={format!("select {}", id.0)}>
                 { if message.is_refusal { Glyph::Refused.view() } else { drawing(message.sign) } }
-                <b>{ way }</b><span>{ name }</span><span>{ &message.arrives }</span>
+                <b>{ direction }</b><span>{ name }</span><span>{ &message.arrives }</span>
             </button>
             { action("drop", "Drop") }{ action("delay", "Delay") }{ action("duplicate", "Duplicate") }
         </li>

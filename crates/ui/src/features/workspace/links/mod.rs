@@ -64,7 +64,7 @@ pub struct InFlightMessage {
     /// Whether the message refuses a request. It then has the symbol of a refusal.
     pub is_refusal: bool,
     /// Sender and receiver, such as `S1 to S2`.
-    pub way: String,
+    pub direction: String,
     /// The message's content, such as `block 8`.
     pub name: String,
     /// Expected arrival, such as `arrives in 9 ms`.
@@ -132,7 +132,7 @@ fn list_entry(world: &World, id: MessageId, flight: &Flight, is_selected: bool) 
         id,
         sign,
         is_refusal: messages::refusal(&flight.packet).is_some(),
-        way: format!("{from} to {to}"),
+        direction: format!("{from} to {to}"),
         name: match flight.packet.kind() {
             // This reply acknowledges a heartbeat, not a new block.
             PacketKind::AppendReply if sign == Sign::Heartbeat => "acknowledgement".to_owned(),

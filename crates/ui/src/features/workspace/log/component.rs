@@ -14,7 +14,7 @@ use yew::prelude::*;
 /// Renders the view around its `lines`, which the caller memoises.
 pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let query = &log.query;
-    let command_for = |edit| Command::Dock(WorkspaceCommand::Query(edit));
+    let command_for = |edit| Command::Workspace(WorkspaceCommand::Query(edit));
     let oninput =
         send.reform(move |event: InputEvent| command_for(QueryEdit::Text(value_of(&event))));
     let (everything, older) =
@@ -23,7 +23,7 @@ pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let onclick = on(send.clone(), move |send, event: MouseEvent| {
         let event = browser::closest_value(&event, "button");
         if let Some(event) = event.and_then(|event| event.parse().ok()) {
-            send.emit(Command::Dock(WorkspaceCommand::Jump(event)));
+            send.emit(Command::Workspace(WorkspaceCommand::Jump(event)));
         }
     });
     html! {
@@ -76,7 +76,7 @@ pub fn lines(log: &Log) -> Html {
             <li key={line.event} {class}>
                 <button type="button" value={line.event.to_string()} aria-label={format!("Go to {} s", line.time)}
                     tabindex={if newest == Some(line.event) { "0" } else { "-1" }}>{ &line.time }</button>
-                <b>{ &line.who }</b><span title={line.what.clone()}>{ description(line) }</span>
+                <b>{ &line.source }</b><span title={line.text.clone()}>{ description(line) }</span>
             </li>
         }
     };
@@ -84,7 +84,7 @@ pub fn lines(log: &Log) -> Html {
 }
 
 fn description(line: &Line) -> Html {
-    let text = &line.what;
+    let text = &line.text;
     match line.struck.clone() {
         Some(struck) => {
             html! { <>{ &text[..struck.start] }<s>{ &text[struck.clone()] }</s>{ &text[struck.end..] }</> }

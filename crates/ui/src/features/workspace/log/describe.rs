@@ -8,7 +8,7 @@ use std::fmt::Display;
 /// Returns an event's actor and description, such as `S1` and `leads term 1`. The words are the
 /// trace's, except that an action is described and a message is named, without all its fields.
 pub(crate) fn describe(event: &Event) -> (String, String) {
-    let (who, what): (&dyn Display, String) = match &event.what {
+    let (who, what): (&dyn Display, String) = match &event.kind {
         // An action that another event caused was taken by the simulation, not by the user.
         EventKind::Acted(action) if event.cause.is_some() => {
             (&"Automatic", action_text::describe(action))

@@ -55,8 +55,8 @@ pub struct Line {
     pub event: u64,
     /// Time in seconds, such as `2.310`.
     pub time: String,
-    pub who: String,
-    pub what: String,
+    pub source: String,
+    pub text: String,
     /// Whether the line is highlighted as an election or network change.
     pub is_open: bool,
     /// Whether the line reports a refusal.
@@ -70,7 +70,7 @@ pub struct Line {
 
 /// Builds the list of the newest events that match the query.
 pub fn log(simulation: &Simulation, state: &UiState) -> Log {
-    let (trace, query) = (simulation.trace(), &state.dock.query);
+    let (trace, query) = (simulation.trace(), &state.workspace.query);
     let wanted = SearchTerms::new(&query.text);
     let selection = state.selection;
 
@@ -99,22 +99,22 @@ pub fn log(simulation: &Simulation, state: &UiState) -> Log {
             log.before = Before::Older;
             break;
         }
-        let (who, what) = describe(event);
+        let (source, text) = describe(event);
         // Clients remember only their newest requests, so older refusals are learned from the
         // trace. The scan runs backwards, and thus meets a refusal before its request.
-        let refusal = refused_by(&event.what);
+        let refusal = refused_by(&event.kind);
         refused.extend(refusal);
         // An event about a message also matches the search word for the channel.
-        let channel = event.what.envelope().map_or("", |_| Query::CHANNEL);
-        if is_here(event) || wanted.is_in(&format!("{who} {what} {channel}")) {
+        let channel = event.kind.envelope().map_or("", |_| Query::CHANNEL);
+        if is_here(event) || wanted.is_in(&format!("{source} {text} {channel}")) {
             log.lines.push(Line {
                 event: event.id.0,
                 time: format_seconds(event.at),
                 is_refusal: refusal.is_some(),
-                struck: refused_amount(&event.what, &what, &refused),
-                who,
-                what,
-                is_open: is_open(&event.what),
+                struck: refused_amount(&event.kind, &text, &refused),
+                source,
+                text,
+                is_open: is_open(&event.kind),
                 is_selected: selection
                     .is_some_and(|selection| is_about(simulation, event, selection, hash)),
                 is_here: is_here(event),
@@ -150,7 +150,7 @@ fn is_about(
     selection: Selection,
     selected: Option<Hash>,
 ) -> bool {
-    let what = &event.what;
+    let what = &event.kind;
     let block = match what {
         EventKind::Server(
             _,
@@ -168,7 +168,7 @@ fn is_about(
             None => why::is_about(event, id),
         },
         Selection::Block(..) => block.is_some_and(|block| Some(block.hash()) == selected),
-        Selection::Promise(_) | Selection::Moment(_) => false,
+        Selection::Invariant(_) | Selection::Moment(_) => false,
     }
 }
 
@@ -183,7 +183,7 @@ fn concerns(what: &EventKind, end: Endpoint) -> bool {
 
 /// Whether an event is listed while "Every event" is off.
 fn is_notable(trace: &Trace, event: &Event) -> bool {
-    match &event.what {
+    match &event.kind {
         // A submission is already listed as the client's event.
         EventKind::Acted(action) => !matches!(**action, Action::Submit { .. }),
         EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
@@ -215,7 +215,7 @@ fn is_notable(trace: &Trace, event: &Event) -> bool {
 /// Whether an event was caused by an AppendEntries.
 fn is_from_leader(trace: &Trace, event: &Event) -> bool {
     let cause = event.cause.and_then(|cause| trace.get(cause));
-    let envelope = cause.and_then(|cause| cause.what.envelope());
+    let envelope = cause.and_then(|cause| cause.kind.envelope());
     envelope.is_some_and(|envelope| {
         matches!(&*envelope.packet, Packet::Raft(Message::AppendEntries(_), _))
     })

@@ -25,7 +25,7 @@ fn eventful_run() -> Bank {
 /// Builds the view model for a search text and a selection.
 fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Log {
     let mut watch = UiState::default();
-    watch.dock.query = Query { text: text.to_owned(), everything, pages: 1 };
+    watch.workspace.query = Query { text: text.to_owned(), everything, pages: 1 };
     watch.selection = selection;
     log(bank.shown(), &watch)
 }
@@ -33,7 +33,7 @@ fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) 
 fn lines(log: &Log) -> String {
     let line = |line: &super::Line| {
         let sign = if line.is_selected { "*" } else { " " };
-        format!("{sign} {} {}: {}\n", line.time, line.who, line.what)
+        format!("{sign} {} {}: {}\n", line.time, line.source, line.text)
     };
     log.lines.iter().map(line).collect()
 }
@@ -100,5 +100,5 @@ fn a_selected_servers_events_are_highlighted() {
     let bank = eventful_run();
     let selected = Selection::Server(ServerId::new(1).expect("S1"));
     let shown = ask(&bank, "", false, Some(selected));
-    assert!(shown.lines.iter().all(|line| line.is_selected == (line.who == "S1")));
+    assert!(shown.lines.iter().all(|line| line.is_selected == (line.source == "S1")));
 }

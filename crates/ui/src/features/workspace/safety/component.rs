@@ -48,7 +48,7 @@ fn view(row: &InvariantRow, send: &Callback<Command>) -> Html {
     };
     html! {
         <li key={property.title()} class={row.result.class()}>
-            <button type="button" aria-pressed={row.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Promise(property))))}>
+            <button type="button" aria-pressed={row.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Invariant(property))))}>
                 <i>{ icon }</i><b>{ property.title() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
             </button>
         </li>

@@ -35,11 +35,11 @@ const GROUPS: [(&str, &[Property]); 3] = [
         "Clients and disks",
         &[
             Property::Linearizability,
-            Property::AcknowledgedStays,
+            Property::DurableReplies,
             Property::NoPhantoms,
             Property::Durability,
             Property::SoundDisk,
-            Property::NothingGoesBack,
+            Property::MonotonicTermsAndIndexes,
             Property::OrderedHeights,
         ],
     ),
@@ -97,7 +97,7 @@ impl Safety {
                 property: *property,
                 checked: verdict.checked,
                 result,
-                is_selected: selection == Some(Selection::Promise(*property)),
+                is_selected: selection == Some(Selection::Invariant(*property)),
             })
         };
         Self {
@@ -124,7 +124,7 @@ mod tests {
         let all = Property::ALL.len();
         assert_eq!(Safety::of(&simulation, None).count(CheckResult::Violated), 0);
         simulation.run_until(Time::ZERO + Span::secs(1));
-        let selected = Selection::Promise(Property::TrueSnapshot);
+        let selected = Selection::Invariant(Property::TrueSnapshot);
         let safety = Safety::of(&simulation, Some(selected));
         let (holds, untested) =
             (safety.count(CheckResult::Holds), safety.count(CheckResult::Untested));

@@ -98,7 +98,7 @@ impl TimeView for Diagram {
             drawing.write_if_free(hint.aligned(Align::Middle), (left, right));
         }
         // A selected violation has its own vertical line, which replaces the playhead.
-        if !self.marks.iter().any(|mark| mark.kind == MarkKind::BrokenPromise && mark.is_selected) {
+        if !self.marks.iter().any(|mark| mark.kind == MarkKind::Violation && mark.is_selected) {
             drawing.add_playhead(&plot, &self.axis);
         }
         drawing.add_focus(focus);
@@ -118,7 +118,7 @@ impl Diagram {
     ) -> impl Iterator<Item = ((f64, f64), &'a RoleSpan)> + 'a {
         let height = (18.0 * rows.factor).clamp(13.0, 24.0);
         let lanes = self.lanes.iter().zip(&rows.lanes);
-        let spans = lanes.flat_map(|(lane, y)| lane.spells.iter().map(move |span| (*y, span)));
+        let spans = lanes.flat_map(|(lane, y)| lane.role_spans.iter().map(move |span| (*y, span)));
         let leaders = spans.filter(|(_, span)| span.role == Role::Leader);
         leaders.map(move |(y, span)| ((y, height), span))
     }
@@ -133,11 +133,11 @@ fn draw_lane(drawing: &mut Drawing, plot: &Plot, lane: &Lane, y: f64) {
         (false, false) => Colour::INK,
     };
     drawing.write(Label { ink, is_bold: !lane.is_client || lane.is_selected, ..name });
-    if lane.is_client || lane.spells.is_empty() {
+    if lane.is_client || lane.role_spans.is_empty() {
         let line = Style::line(Colour::MARK, 1.0).pale(0.5);
         drawing.path(line).line((plot.left, y), (plot.right, y));
     }
-    for span in &lane.spells {
+    for span in &lane.role_spans {
         draw_role_span(drawing, plot, span, y);
     }
 }
@@ -241,7 +241,7 @@ impl Rows {
     fn draw_mark(&self, drawing: &mut Drawing, plot: &Plot, mark: &Mark) {
         let y = self.lane(mark.lane);
         let x = plot.x(mark.from);
-        if mark.kind == MarkKind::BrokenPromise {
+        if mark.kind == MarkKind::Violation {
             drawing.path(Style::line(Colour::BROKEN, 1.5)).line((x, plot.top), (x, plot.bottom));
             let at = (x, plot.bottom - 6.0);
             drawing.path(Style::fill(Colour::BROKEN)).sign(at, TRIANGLE);

@@ -66,7 +66,7 @@ pub struct Lane {
     pub is_client: bool,
     pub is_selected: bool,
     /// The server's roles over time, in order. In a gap the role is unknown.
-    pub spells: Vec<RoleSpan>,
+    pub role_spans: Vec<RoleSpan>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -108,7 +108,7 @@ pub enum MarkKind {
     /// A refused request, whose text starts with the amount.
     RefusedRequest,
     /// A violated invariant.
-    BrokenPromise,
+    Violation,
     /// An event that is part of the evidence for a violation.
     Proof,
 }

@@ -14,7 +14,7 @@ const SIZE: Size = Size { width: 960.0, height: 352.0 };
 
 fn watch(view: View) -> UiState {
     let mut watch = UiState::default();
-    watch.dock.axis = view;
+    watch.workspace.axis = view;
     watch
 }
 
@@ -24,7 +24,7 @@ fn render(diagram: &Diagram) -> String {
     let mut text = format!("{}\n", diagram.axis.window.words());
     for lane in &diagram.lanes {
         text += &lane.name;
-        for span in &lane.spells {
+        for span in &lane.role_spans {
             let (from, to) = (ms(span.from), ms(span.to));
             text += &format!(" | {:?} {} {from}-{to}", span.role, span.term);
         }

@@ -32,7 +32,7 @@ const LOOK_AHEAD_EVENTS: usize = 3_000;
 pub fn diagram(branches: &Branches, state: &UiState) -> Diagram {
     // This is usually the end of the run, so that events after a past moment are visible too.
     let simulation = source(branches);
-    let axis = Axis::new(state.dock.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
+    let axis = Axis::new(state.workspace.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
     let window = axis.window;
     let selection = state.selection;
 
@@ -59,7 +59,7 @@ pub fn diagram(branches: &Branches, state: &UiState) -> Diagram {
         marks: marks(simulation, &window, selection),
         faults: Faults::of(branches, &window),
         above_cut: above_cut(branches.shown()),
-        hidden: state.dock.hidden_messages,
+        hidden: state.workspace.hidden_messages,
         is_crowded,
         ..Diagram::default()
     }
@@ -69,7 +69,7 @@ pub fn diagram(branches: &Branches, state: &UiState) -> Diagram {
 fn refusals(simulation: &Simulation, messages: &[Message]) -> Map<u64, &'static str> {
     let payments = messages.iter().filter(|message| message.kind == Kind::Payment);
     let refusals = payments.filter_map(|message| {
-        let envelope = simulation.trace().get(EventId(message.id))?.what.envelope()?;
+        let envelope = simulation.trace().get(EventId(message.id))?.kind.envelope()?;
         Some((message.id, refusal(&envelope.packet)?))
     });
     refusals.collect()
@@ -78,7 +78,7 @@ fn refusals(simulation: &Simulation, messages: &[Message]) -> Map<u64, &'static 
 /// Returns the selection for a click on an event.
 pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
     let event = simulation.trace().get(EventId(event))?;
-    match &event.what {
+    match &event.kind {
         EventKind::Client(_, client::Event::Submitted { request, .. }) => {
             Some(Selection::Request(request.id))
         }
@@ -116,10 +116,10 @@ fn lanes(
         name,
         is_client,
         is_selected: selection == Some(itself),
-        spells: Vec::new(),
+        role_spans: Vec::new(),
     };
     let servers = simulation.world().nodes().map(|(id, _)| Lane {
-        spells: role_spans(branches, id, window).collect(),
+        role_spans: role_spans(branches, id, window).collect(),
         ..lane(id.to_string(), false, Selection::Server(id))
     });
     let clients = simulation.world().clients().map(|client| client.id());
@@ -177,7 +177,7 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
             lane: 0,
             from: violation.at,
             to: violation.at,
-            kind: MarkKind::BrokenPromise,
+            kind: MarkKind::Violation,
             text: violation.property.title().to_owned(),
             target: Target::Event(violation.event.0),
             is_selected: false,
@@ -202,7 +202,7 @@ impl Search<'_> {
         let begin = Time(window.from.0.saturating_sub(SCAN_LEAD.0));
         let mut earlier = Vec::new();
         for event in trace.since(begin).take_while(|event| event.at <= window.to) {
-            if let EventKind::Sent(envelope) | EventKind::Duplicated(envelope) = &event.what {
+            if let EventKind::Sent(envelope) | EventKind::Duplicated(envelope) = &event.kind {
                 let message = self.message(event, envelope);
                 self.message_ids.push(envelope.message);
                 self.found.push(message);
@@ -228,21 +228,21 @@ impl Search<'_> {
     /// Records a message's arrival or loss, and ignores other events. Returns false only for the
     /// end of a message that the scan did not see being sent.
     fn end(&mut self, event: &Event) -> bool {
-        let (EventKind::Arrived(envelope) | EventKind::Dropped(envelope, _)) = &event.what else {
+        let (EventKind::Arrived(envelope) | EventKind::Dropped(envelope, _)) = &event.kind else {
             return true;
         };
         let Ok(index) = self.message_ids.binary_search(&envelope.message) else { return false };
         let message = &mut self.found[index];
         message.ends = event.at;
-        message.is_lost = matches!(event.what, EventKind::Dropped(..));
+        message.is_lost = matches!(event.kind, EventKind::Dropped(..));
         true
     }
 
     /// Builds a message that ends inside the window but was sent before the scan began.
     fn sent_before(&self, end: &Event) -> Option<Message> {
         let sent = self.simulation.trace().get(end.cause?)?;
-        let message = self.message(sent, sent.what.envelope()?);
-        let is_lost = matches!(end.what, EventKind::Dropped(..));
+        let message = self.message(sent, sent.kind.envelope()?);
+        let is_lost = matches!(end.kind, EventKind::Dropped(..));
         Some(Message { ends: end.at, is_lost, ..message })
     }
 
@@ -280,7 +280,7 @@ impl Search<'_> {
         let mut cause = answer.cause;
         for _ in 0..3 {
             let event = self.simulation.trace().get(cause?)?;
-            if let Some(envelope) = event.what.envelope() {
+            if let Some(envelope) = event.kind.envelope() {
                 return Some(envelope);
             }
             cause = event.cause;

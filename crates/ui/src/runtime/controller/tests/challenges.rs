@@ -30,7 +30,7 @@ fn a_forbidden_action_changes_nothing_and_says_why() {
 fn a_refused_drag_says_why_until_the_next_gesture() {
     let mut controller = challenge("stop_the_bank");
     controller.regroup(vec![parse_action("partition S1 | S2 S3 S4").unwrap()]);
-    controller.send(Command::Stage(DiagramCommand::Drop));
+    controller.send(Command::Diagram(DiagramCommand::Drop));
     assert_eq!(controller.screen.notice.as_deref(), Some(FORBIDDEN));
 
     controller.press_in_diagram(None);
@@ -46,7 +46,7 @@ fn a_challenge_pauses_when_it_is_won_and_can_be_tried_again() {
     controller.watch();
     assert!(controller.player().is_done());
 
-    controller.send(Command::Story(LessonCommand::Again));
+    controller.send(Command::Lesson(LessonCommand::Again));
     assert!(!controller.player().is_done());
     assert_eq!(controller.now(), start);
 }

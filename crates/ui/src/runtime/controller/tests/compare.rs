@@ -51,7 +51,7 @@ fn an_action_ends_the_steps_but_not_the_comparison() {
 #[test]
 fn the_workspace_ends_compare_and_keeps_its_run() {
     let mut controller = in_steps();
-    controller.send(Command::Work(true));
+    controller.send(Command::ShowWorkspace(true));
     assert_eq!(controller.compare_options(), None);
     assert_eq!(controller.now(), STEPS[0].stop);
 }
@@ -78,7 +78,7 @@ fn the_own_run_is_known_by_its_origin_and_not_by_its_name() {
     };
     let tab = &mut Tab::open(signed(3), 7);
     tab.send(Command::Compare(CompareCommand::Run(None)));
-    tab.send(Command::Work(true));
+    tab.send(Command::ShowWorkspace(true));
     assert_eq!(other_run(tab), None);
     tab.reload();
     assert_eq!(other_run(tab), None);

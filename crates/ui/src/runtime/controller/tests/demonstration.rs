@@ -117,7 +117,7 @@ fn a_long_file_shows_its_progress_and_can_be_stopped() {
     (0..5).for_each(|_| controller.frame(16.0));
     assert_ne!(controller.page().narration.headline(), first);
 
-    controller.send(Command::Abandon);
+    controller.send(Command::CancelLoading);
     controller.frame(16.0);
     assert_eq!(controller.loading_progress(), None);
     assert!(controller.session.run.kind.is_own());

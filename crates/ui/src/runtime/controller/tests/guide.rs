@@ -178,9 +178,9 @@ fn a_look_at_something_else_only_covers_the_guide() {
     for (look, back) in [
         (Command::Select(Some(Selection::Server(server))), Command::Select(None)),
         (Command::Tamper(TamperCommand::Begin(server, Index(2))), Command::Select(None)),
-        (Command::Press(Shortcut::Why, None), Command::Press(Shortcut::Back, None)),
+        (Command::Shortcut(Shortcut::Why, None), Command::Shortcut(Shortcut::Back, None)),
         (Command::Travel(Travel::To(Time(1_000))), Command::Travel(Travel::Now)),
-        (Command::Lesson(TOUR), Command::Return),
+        (Command::OpenLesson(TOUR), Command::Return),
     ] {
         tab.send(look.clone());
         tab.frame(0.0);

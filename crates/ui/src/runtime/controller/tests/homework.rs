@@ -85,7 +85,7 @@ impl Controller {
     }
 
     fn press(&mut self, command: LessonCommand) {
-        self.send(Command::Story(command));
+        self.send(Command::Lesson(command));
     }
 
     /// Goes through the remaining steps, and gives this answer to every question.

@@ -19,7 +19,7 @@ fn next_plays_a_step_and_waits_at_the_following_one() {
     controller.open_lesson(TERMS, 0);
     assert!(!controller.is_playing());
 
-    controller.send(Command::Story(LessonCommand::Next));
+    controller.send(Command::Lesson(LessonCommand::Next));
     controller.watch();
     assert_eq!(controller.player().step_index(), 1);
     assert_eq!(controller.player().phase(), Phase::Reading);
@@ -33,7 +33,7 @@ fn back_replays_the_run_up_to_the_previous_step() {
     controller.open_lesson(TERMS, 1);
     assert!(controller.now() > start);
 
-    controller.send(Command::Story(LessonCommand::Back));
+    controller.send(Command::Lesson(LessonCommand::Back));
     assert_eq!(controller.player().step_index(), 0);
     assert_eq!(controller.now(), start);
 }
@@ -44,7 +44,7 @@ fn the_next_visit_resumes_a_lesson_unless_it_was_read_in_an_embed() {
         let browser = Browser::default();
         browser.open(display).open_lesson(TERMS, 1);
         let mut controller = browser.open(Display::Page);
-        controller.send(Command::Lesson(TERMS));
+        controller.send(Command::OpenLesson(TERMS));
         let Some(Effect::FetchLesson { step, .. }) = controller.effects.pop_back() else {
             panic!("the lesson is not fetched");
         };
@@ -87,7 +87,7 @@ fn taking_the_tour_again_keeps_the_visitors_bank() {
     let mut controller = open();
     controller.open_lesson(TOUR, 0);
     controller.effects.clear();
-    controller.send(Command::Lesson(TOUR));
+    controller.send(Command::OpenLesson(TOUR));
     assert!(controller.is_in_tour());
     assert!(controller.effects.is_empty(), "nothing is fetched");
 }

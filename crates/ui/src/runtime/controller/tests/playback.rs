@@ -74,7 +74,7 @@ fn a_calm_bank_rests_until_the_next_command() {
     assert!(controller.is_playing());
     assert!(!controller.needs_frame());
 
-    controller.send(Command::Work(true));
+    controller.send(Command::ShowWorkspace(true));
     assert!(controller.is_advancing());
 }
 

@@ -34,14 +34,14 @@ impl Settings {
         let (site, session) = used_bank();
         let controller = Controller::new(session, Display::Page, Box::<Browser>::default());
         let mut settings = Self { site, controller };
-        settings.show(Panel::ThisRun);
+        settings.show(Panel::Settings);
         settings
     }
 
     fn reload(&mut self) {
         self.controller =
             Controller::new(self.site.open(), Display::Page, Box::<Browser>::default());
-        self.show(Panel::ThisRun);
+        self.show(Panel::Settings);
     }
 
     fn show(&mut self, panel: Panel) {
@@ -182,7 +182,7 @@ fn every_value_is_applied_or_refused_at_its_field() {
             let pending = settings.form().pending;
             // The refusal must reach a panel that does not have the field.
             settings.show(Panel::Members);
-            settings.show(Panel::ThisRun);
+            settings.show(Panel::Settings);
             settings.press([Apply]);
 
             let after = settings.config();
@@ -229,7 +229,7 @@ fn closing_settings_drops_the_edits() {
     let mut settings = Settings::open();
     settings.press([Choose(SLOW)]);
     settings.controller.send(Command::Select(None));
-    settings.show(Panel::ThisRun);
+    settings.show(Panel::Settings);
     assert_eq!(settings.form().pending, Pending::Nothing);
 }
 
@@ -237,7 +237,7 @@ fn closing_settings_drops_the_edits() {
 fn a_challenge_refuses_a_delay_and_a_new_bank_there_is_not_saved() {
     let mut settings = Settings::open();
     settings.controller.open_lesson("two_leaders", 0);
-    settings.show(Panel::ThisRun);
+    settings.show(Panel::Settings);
     settings.press([Choose(MEDIUM)]);
     settings.says("switched off in this challenge");
     settings.press([Choose(Choice::Servers(2))]);

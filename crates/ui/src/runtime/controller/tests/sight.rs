@@ -85,7 +85,7 @@ impl View {
                     self.offer(label, command.clone().map(Command::Tamper));
                 }
                 self.offer("Close", Command::Tamper(TamperCommand::Close));
-                self.offer_all(page.narration.step().iter().flat_map(|step| &step.footer.ways));
+                self.offer_all(page.narration.step().iter().flat_map(|step| &step.footer.buttons));
             }
             Sidebar::Inspector { .. } | Sidebar::Message(_) => {
                 self.offer("Close", Command::Select(None))
@@ -98,15 +98,15 @@ impl View {
                 self.offer("Leave", Command::Return);
             }
             Sidebar::Search(view) => {
-                self.offer_all(&view.footer.ways);
+                self.offer_all(&view.footer.buttons);
                 self.offer("Close", Command::Search(SearchCommand::Close));
             }
             Sidebar::Guide(guide) => {
                 self.has_tracker = guide.has_tracker;
-                self.offer("Hide the guide", Command::Story(LessonCommand::Free));
+                self.offer("Hide the guide", Command::Lesson(LessonCommand::Free));
                 guide.link.iter().for_each(|link| self.offer(&link.name, link.command.clone()));
                 if let (Narration::Bank(bank), None) = (&*page.narration, &page.sandbox) {
-                    self.offer_all(&bank.footer.ways);
+                    self.offer_all(&bank.footer.buttons);
                 }
             }
             Sidebar::Ending(_) => self.offer("Keep playing", Command::Select(None)),
@@ -118,7 +118,7 @@ impl View {
         self.show(&(&page.narration, &page.marking));
         self.has_tracker = page.narration.has_tracker();
         let (title, _, footer) = page.narration.frame();
-        self.offer_all(&footer.ways);
+        self.offer_all(&footer.buttons);
         self.offer_all(page.marking.iter().flat_map(|marking| &marking.skip));
         if let Some(label) = &page.other_student {
             self.offer(label, Command::Workbook(WorkbookCommand::Ask));
@@ -127,7 +127,7 @@ impl View {
             Narration::Notice(notice) => &notice.suggestions,
             Narration::Receipt(_) => &[],
             Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => &alarm.suggestions,
-            Narration::Bank(bank) => bank.way_out.as_slice(),
+            Narration::Bank(bank) => bank.remedy.as_slice(),
             Narration::Lesson(LessonPage::Summary(summary)) => &summary.suggestions,
             Narration::Lesson(LessonPage::Challenge(challenge)) => {
                 self.offer_all(&challenge.prompt);
@@ -138,7 +138,7 @@ impl View {
                 for (position, option) in
                     step.question.iter().flat_map(|(_, options)| options).enumerate()
                 {
-                    let answer = Command::Story(LessonCommand::Answer(position));
+                    let answer = Command::Lesson(LessonCommand::Answer(position));
                     let is_open = option.state == AnswerState::Open;
                     self.offer(&format!("Answer {position}"), is_open.then_some(answer));
                 }

@@ -46,11 +46,11 @@ fn each_slide_of_the_tour_rests_on_its_result_in_one_run() {
         let actions = controller.simulation().world().actions().to_vec();
         assert!(actions.starts_with(&earlier_actions), "{slide} is in another run");
         earlier_actions = actions;
-        controller.send(Command::Beat);
+        controller.send(Command::PlayToNextMark);
     }
     assert!(controller.player().is_done());
 
-    controller.send(Command::Story(LessonCommand::Back));
+    controller.send(Command::Lesson(LessonCommand::Back));
     assert_eq!(resting_slide(&mut controller), expected[7]);
 }
 
@@ -65,7 +65,7 @@ fn question() -> Controller {
 fn press_key(controller: &mut Controller, key: &str) {
     let press = Press { key, ctrl: false, alt: false, meta: false, held: false };
     let shortcut = shortcuts::find(press, Focus::Nothing, true);
-    let shortcut = shortcut.map(|(shortcut, server)| Command::Press(shortcut, server));
+    let shortcut = shortcut.map(|(shortcut, server)| Command::Shortcut(shortcut, server));
     if let Some(command) = controller.answer_for(press).or(shortcut) {
         controller.send(command);
     }

@@ -15,7 +15,7 @@ use raftbank_sim::sim::Action;
 use test_effort::effort;
 
 const ELECTION: usize = 4;
-const NEXT: Command = Command::Story(LessonCommand::Next);
+const NEXT: Command = Command::Lesson(LessonCommand::Next);
 
 const TIMEOUT: &str = "5. An election: the timeout";
 const VOTES: &str = "5. An election: the votes";
@@ -91,7 +91,9 @@ fn a_refused_payment_leads_back_to_the_task() {
 
 #[test]
 fn no_way_of_going_on_passes_a_stop_of_the_election() {
-    for presses in [vec![NEXT], vec![NEXT, NEXT], vec![Command::Play(true)], vec![Command::Beat]] {
+    for presses in
+        [vec![NEXT], vec![NEXT, NEXT], vec![Command::Play(true)], vec![Command::PlayToNextMark]]
+    {
         let mut controller = at_timeout(0);
         let mut reports = vec![report(&mut controller)];
         for title in [VOTES, MAJORITY] {
@@ -142,7 +144,7 @@ fn the_reported_votes_are_those_that_the_servers_hold() {
         let winner = leader(controller.simulation().world()).unwrap();
         let victory = format!("{} was elected for term {} ", winner.id(), winner.raft().term());
         assert!(report(&mut controller).starts_with(&victory));
-        controller.send(Command::Story(LessonCommand::Again));
+        controller.send(Command::Lesson(LessonCommand::Again));
     }
     assert!(splits > 0, "no vote was split");
 }
@@ -181,7 +183,7 @@ fn back_and_a_reload_at_a_stop_begin_the_election_again() {
     let mut reloaded = open();
     let bank = controller.tour_bank().unwrap().to_json();
     reloaded.resume_tour(library::find(TOUR).unwrap().text(), ELECTION, &bank);
-    controller.send(Command::Story(LessonCommand::Back));
+    controller.send(Command::Lesson(LessonCommand::Back));
     for mut controller in [controller, reloaded] {
         assert_eq!(report(&mut controller), "The tour restarted S1.");
         let crash = controller.step().tour.prompt.clone().unwrap().command;

@@ -26,7 +26,7 @@ fn the_workspace_closes_only_the_panels_that_would_cover_it() {
     for (panel, stays) in [(Panel::Learn, false), (Panel::Menu, false), (Panel::Rules, true)] {
         let mut controller = open();
         controller.send(Command::Show(Some(panel)));
-        controller.send(Command::Work(true));
+        controller.send(Command::ShowWorkspace(true));
         assert!(controller.screen.state.shows_workspace);
         assert_eq!(controller.screen.state.panel.is_some(), stays, "{panel:?}");
     }
@@ -35,9 +35,13 @@ fn the_workspace_closes_only_the_panels_that_would_cover_it() {
 #[test]
 fn escape_closes_one_thing_at_a_time() {
     let mut controller = open();
-    controller.send(Command::All(vec![Command::Work(true), select_server(), open_payment_form()]));
+    controller.send(Command::All(vec![
+        Command::ShowWorkspace(true),
+        select_server(),
+        open_payment_form(),
+    ]));
     for expected in [[false, true, true], [false, false, true], [false, false, false]] {
-        controller.send(Command::Press(Shortcut::Back, None));
+        controller.send(Command::Shortcut(Shortcut::Back, None));
         let state = &controller.screen.state;
         assert_eq!(
             [state.paying.is_some(), state.selection.is_some(), state.shows_workspace],
@@ -59,8 +63,8 @@ fn a_selection_closes_the_payment_form_only_on_a_phone() {
 #[test]
 fn the_next_visit_has_the_same_view_in_the_workspace() {
     let browser = Browser::default();
-    browser.open(Display::Page).send(Command::Dock(WorkspaceCommand::Open(Tab::Safety)));
-    assert_eq!(browser.open(Display::Page).screen.state.dock.open.shown(), [Tab::Safety]);
+    browser.open(Display::Page).send(Command::Workspace(WorkspaceCommand::Open(Tab::Safety)));
+    assert_eq!(browser.open(Display::Page).screen.state.workspace.open.shown(), [Tab::Safety]);
 }
 
 #[test]
@@ -69,14 +73,14 @@ fn a_notice_outlasts_a_resize_but_not_the_next_command() {
     controller.send(Command::Scenario("nonsense".into()));
     controller.send(Command::Resized);
     assert!(controller.screen.notice.is_some());
-    controller.send(Command::Work(true));
+    controller.send(Command::ShowWorkspace(true));
     assert_eq!(controller.screen.notice, None);
 }
 
 #[test]
 fn a_tool_holds_the_clock_until_a_command_concerns_the_bank() {
     let mut controller = open();
-    controller.send(Command::OwnRaft);
+    controller.send(Command::LogViewer);
     controller.send(Command::Resized);
     assert_eq!(controller.navigation.tool, Some(Tool::LogViewer));
     assert!(!controller.is_playing());
@@ -112,9 +116,9 @@ fn the_ledger_has_a_steps_spotlight_as_soon_as_the_step_is_shown() {
     for expected in [[true, true, false, false, false], [false, false, true, true, true]] {
         let views = controller.page().details.views;
         let [ViewModel::Ledger(ledger)] = &views[..] else { panic!("the Ledger is not open") };
-        let lit: Vec<bool> = ledger.lines[1..].iter().map(|line| !line.is_dimmed).collect();
-        assert_eq!(lit, expected);
-        controller.send(Command::Story(LessonCommand::Next));
+        let highlighted: Vec<bool> = ledger.lines[1..].iter().map(|line| !line.is_dimmed).collect();
+        assert_eq!(highlighted, expected);
+        controller.send(Command::Lesson(LessonCommand::Next));
         controller.watch();
     }
 }

@@ -137,14 +137,14 @@ fn a_branch_is_not_saved_until_it_becomes_a_bank() {
     let branch = session.run.branches.viewed().id();
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Branch(branch), vec![70]));
 
-    site.send(&mut session, SessionCommand::GoOn(branch));
+    site.send(&mut session, SessionCommand::MakeLive(branch));
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Saved, vec![65, 70]));
 
     // Going back and forth adds no further bank.
     site.send(&mut session, SessionCommand::Undo);
     pay(&mut session, 20);
     assert_eq!((session.status(), stored_balances(&site)), (SaveStatus::Saved, vec![65, 50]));
-    site.send(&mut session, SessionCommand::GoOn(branch));
+    site.send(&mut session, SessionCommand::MakeLive(branch));
     assert_eq!((balance(&session), stored_balances(&site)), (65, vec![65, 50]));
 }
 

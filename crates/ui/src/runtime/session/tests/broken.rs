@@ -51,7 +51,7 @@ fn alarm(session: &Session) -> Option<Alarm> {
     let shown = session.run.branches.shown();
     let mut alarm =
         violation::alarm(shown, violation::first(shown)?, &session.run.earlier_breaches);
-    alarm.suggestions.splice(..0, violation::way_out(shown));
+    alarm.suggestions.splice(..0, violation::remedy(shown));
     Some(alarm)
 }
 

@@ -66,7 +66,7 @@ fn a_branch_is_not_accused_with_its_banks_receipt() {
 
     // The branch takes over the storage, which had the lineage of the receipt.
     let branch = session.run.branches.viewed().id();
-    site.send(&mut session, SessionCommand::GoOn(branch));
+    site.send(&mut session, SessionCommand::MakeLive(branch));
     assert_no_accusation(&reload(&site), &receipt);
 }
 

@@ -149,7 +149,7 @@ fn a_second_tab_keeps_no_run_and_calls_no_branch_your_bank() {
     step_back(&mut second, 1);
     pay(&mut second, 5);
     let branch = second.run.branches.viewed().id();
-    site.send(&mut second, SessionCommand::GoOn(branch));
+    site.send(&mut second, SessionCommand::MakeLive(branch));
     let message = second.undo_message().unwrap();
     assert!(message.starts_with("You go on with this run. This tab doesn’t save it"), "{message}");
     assert_eq!(stored_balances(&site), [70]);

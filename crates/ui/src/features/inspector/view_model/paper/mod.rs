@@ -1,7 +1,7 @@
 //! Builds the inspector's *In the paper* section for a server or a message.
 //!
 //! The section shows them under the Raft paper's names. A [`Delivery`] is what the trace, or a
-//! forecast, says about one message. Its `passage` is the message with its sender and receiver.
+//! forecast, says about one message. Its `envelope` is the message with its sender and receiver.
 
 mod checks;
 mod fields;
@@ -20,7 +20,7 @@ use raftbank_why::{Decision, Delivery, DeliveryOutcome, Handling, Response};
 
 /// Builds the section for a message, and highlights the fields for which it is refused.
 pub(crate) fn of_message(world: &World, delivery: &Delivery) -> InPaper {
-    let mut paper = fields::of(&delivery.passage);
+    let mut paper = fields::of(&delivery.envelope);
     if let DeliveryOutcome::Handled(handling) = &delivery.outcome {
         let deciding = checks::deciding_fields(&handling.decision);
         let rows = paper.tables.iter_mut().flat_map(|table| &mut table.rows);
@@ -35,7 +35,7 @@ pub(crate) fn refusal(delivery: &Delivery) -> Option<String> {
     else {
         return None;
     };
-    let (to, is_forecast) = (delivery.passage.to, delivery.is_forecast);
+    let (to, is_forecast) = (delivery.envelope.to, delivery.is_forecast);
     let reason = match decision {
         Decision::StaleTerm(term) => format!("it has reached term {term}"),
         Decision::LeaderIsAlive(leader) if Endpoint::Server(*leader) == to => "it leads".to_owned(),
@@ -44,7 +44,7 @@ pub(crate) fn refusal(delivery: &Delivery) -> Option<String> {
         Decision::LogIsNewer(_) => "its own log is more up to date".to_owned(),
         Decision::Abstains => "it has lost blocks".to_owned(),
         Decision::LogMismatch(own) => {
-            let Packet::Raft(Message::AppendEntries(append), _) = &*delivery.passage.packet else {
+            let Packet::Raft(Message::AppendEntries(append), _) = &*delivery.envelope.packet else {
                 return None;
             };
             let (index, term) = (append.prev_log.index, append.prev_log.term);
@@ -63,7 +63,7 @@ pub(crate) fn refusal(delivery: &Delivery) -> Option<String> {
 
 /// Describes what a message's receiver does with it: its checks and its reply.
 fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
-    let (to, is_forecast) = (delivery.passage.to, delivery.is_forecast);
+    let (to, is_forecast) = (delivery.envelope.to, delivery.is_forecast);
     let title = format!("What {to} {} with it", if is_forecast { "will do" } else { "does" });
     let only = |note: &str| {
         Some(Receiver { title: title.clone(), note: Some(note.to_owned()), ..Receiver::default() })
@@ -86,13 +86,13 @@ fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
         }
         _ => return only("Nothing yet. It has not arrived."),
     };
-    let checks = checks::of(world.config().rules, &delivery.passage, handling);
+    let checks = checks::of(world.config().rules, &delivery.envelope, handling);
     let note = if checks.is_empty() { Some(without_checks(to, handling)?) } else { None };
     let forecast =
         is_forecast.then(|| "A forecast: this happens if nothing intervenes.".to_owned());
     let note = forecast.into_iter().chain(note).reduce(|one, other| format!("{one} {other}"));
     let reply =
-        handling.response.as_ref().map(|response| reply(&delivery.passage, response, is_forecast));
+        handling.response.as_ref().map(|response| reply(&delivery.envelope, response, is_forecast));
     Some(Receiver { title, note, checks, reply })
 }
 

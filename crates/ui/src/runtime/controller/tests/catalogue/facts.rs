@@ -61,7 +61,7 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
         "last {} of {} notable events: {}",
         newest.len(),
         events.len(),
-        joined(newest.iter().map(|event| shortened(&format!("{} {}", event.at, event.what))))
+        joined(newest.iter().map(|event| shortened(&format!("{} {}", event.at, event.kind))))
     ));
     facts
 }
@@ -166,7 +166,7 @@ fn places(world: &World, id: RequestId) -> String {
 
 fn is_notable(event: &Event) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Acted(_)
             | EventKind::Stopped(..)
             | EventKind::Server(_, Fact::BecameLeader(_) | Fact::Truncated(_))

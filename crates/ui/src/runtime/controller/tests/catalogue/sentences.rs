@@ -94,12 +94,12 @@ fn narration(page: &PageModel, lines: &mut Vec<String>) {
         match &*page.narration {
             Narration::Bank(bank) => {
                 lines.push(format!("answer to Why?: {}", bank.why.reason));
-                (&bank.news, bank.way_out.as_slice())
+                (&bank.news, bank.remedy.as_slice())
             }
             Narration::Alarm(alarm) | Narration::SignatureCheck(alarm) => {
                 lines.extend(
                     alarm.signed.iter().map(|card| {
-                        format!("proof: {}: {} {:?}", card.to, card.says, card.rows[0])
+                        format!("proof: {}: {} {:?}", card.to, card.text, card.rows[0])
                     }),
                 );
                 lines.extend(
@@ -115,8 +115,8 @@ fn narration(page: &PageModel, lines: &mut Vec<String>) {
     lines.extend(explanation.clone());
     lines.extend(offers.iter().map(|suggestion| format!("offer: {}", offer(suggestion))));
     if !footer.is_empty() {
-        let buttons: Vec<_> = footer.ways.iter().map(|button| &button.name).collect();
-        lines.push(format!("footer: {} {buttons:?}", footer.says));
+        let buttons: Vec<_> = footer.buttons.iter().map(|button| &button.name).collect();
+        lines.push(format!("footer: {} {buttons:?}", footer.text));
     }
     lines.extend(page.narration.has_tracker().then(|| tracker(&page.tracker)));
 }

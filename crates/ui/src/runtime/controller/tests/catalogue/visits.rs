@@ -156,7 +156,7 @@ pub(super) fn make(tab: &mut Tab, text: &str, inspect: &mut dyn FnMut(&Tab)) {
         ["open", "a", "challenge"] => tab.send(Command::Scenario(CHALLENGE.into())),
         ["open", "lesson", name] => {
             tab.browser.unix_seconds.set(tab.browser.unix_seconds.get() + 300);
-            tab.send(Command::Lesson(library::find(name).unwrap().name));
+            tab.send(Command::OpenLesson(library::find(name).unwrap().name));
         }
         ["visit", "again"] => tab.visit_again(),
         ["name", "the", "workbook", name] => tab.controller.workbook_store().set_name(name),

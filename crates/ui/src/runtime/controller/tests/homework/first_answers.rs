@@ -9,8 +9,8 @@ fn standing(controller: &mut Controller) -> String {
 
 #[test]
 fn nothing_but_an_option_or_skip_passes_a_new_question() {
-    let next = Command::Story(LessonCommand::Next);
-    for command in [next, Command::Play(true), Command::Step, Command::Beat] {
+    let next = Command::Lesson(LessonCommand::Next);
+    for command in [next, Command::Play(true), Command::Step, Command::PlayToNextMark] {
         let mut controller = open();
         controller.open_lesson(TERMS, QUESTION);
         assert_eq!(standing(&mut controller), "Your first answer counts, and is saved.");

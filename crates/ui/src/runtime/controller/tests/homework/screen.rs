@@ -9,14 +9,16 @@ const WITHOUT_QUESTION: &str =
 
 #[test]
 fn a_lesson_that_was_presented_to_its_end_is_neither_done_nor_handed_in() {
-    for open in
-        [Command::Lesson(TERMS), Command::Lesson(TOUR), Command::Scenario(WITHOUT_QUESTION.into())]
-    {
+    for open in [
+        Command::OpenLesson(TERMS),
+        Command::OpenLesson(TOUR),
+        Command::Scenario(WITHOUT_QUESTION.into()),
+    ] {
         let mut tab = Tab::open(signed(3), 7);
         tab.send(Command::Display(Display::Lecture));
         tab.send(open.clone());
         while tab.controller.player().step().is_some() {
-            tab.send(Command::Story(LessonCommand::Next));
+            tab.send(Command::Lesson(LessonCommand::Next));
         }
         tab.send(Command::Display(Display::Page));
         tab.reload();
@@ -85,7 +87,7 @@ fn the_key_to_an_open_question_is_offered_only_to_its_author() {
 #[test]
 fn the_moves_of_a_challenge_outlast_a_reload_and_still_solve_it() {
     let mut tab = Tab::open(signed(3), 7);
-    tab.send(Command::Lesson(CHALLENGE));
+    tab.send(Command::OpenLesson(CHALLENGE));
     tab.controller.skip_ms(30);
     tab.send(act("pause S1"));
     tab.controller.skip_ms(20);

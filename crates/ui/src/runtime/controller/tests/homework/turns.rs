@@ -67,9 +67,9 @@ fn each_of_three_students_is_asked_once_and_the_lesson_goes_on() {
 
 #[test]
 fn nothing_counts_and_no_time_passes_before_the_question_is_answered() {
-    let next = Command::Story(LessonCommand::Next);
-    let answer = Command::Story(LessonCommand::Answer(0));
-    let skip = Command::Story(LessonCommand::GiveUp);
+    let next = Command::Lesson(LessonCommand::Next);
+    let answer = Command::Lesson(LessonCommand::Answer(0));
+    let skip = Command::Lesson(LessonCommand::GiveUp);
     for (lesson, step) in [("who_may_lead", 0), (CHALLENGE, 0), (LOSE_MONEY, 0)] {
         let (browser, _) = after_ada();
         let before = browser.preferences.borrow().clone();
@@ -171,7 +171,7 @@ fn a_lesson_from_learn_opens_at_the_chosen_students_step() {
     ada.open_lesson("paid_twice", 2);
     for (choice, step) in [("Continue as Ada", 2), ("Begin my own", 0)] {
         let mut tab = browser.open(Display::Page);
-        tab.send(Command::Lesson("paid_twice"));
+        tab.send(Command::OpenLesson("paid_twice"));
         tab.open_lesson("paid_twice", tab.saved_step("paid_twice"));
         tab.choose(choice);
         assert_eq!(tab.player().step_index(), step);

@@ -40,8 +40,8 @@ impl Memory {
     pub(super) fn note_press(&mut self, tab: &Tab, command: &Command) {
         match command {
             Command::Tamper(TamperCommand::Write) => self.has_tampered = true,
-            Command::Story(LessonCommand::Answer(chosen)) => self.note_answer(tab, Some(*chosen)),
-            Command::Story(LessonCommand::GiveUp) => self.note_answer(tab, None),
+            Command::Lesson(LessonCommand::Answer(chosen)) => self.note_answer(tab, Some(*chosen)),
+            Command::Lesson(LessonCommand::GiveUp) => self.note_answer(tab, None),
             Command::HandIn(HandInCommand::Delete) => {
                 _ = self.marks.remove(tab.controller.homework.open.as_str())
             }

@@ -58,7 +58,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("the next student", ANSWERED, &[NewVisit, QUESTION, Press("Begin my own"), Press("Answer 0")]),
     flow("changing places", ANSWERED, &[Press("Not your work"), Press("Begin my own"), Press("Answer 0"), Press("Not your work"), Press("Continue")]),
     flow("deleting the work", ANSWERED, &[Do("ask", |_| Some(Command::All(vec![Command::Show(Some(Panel::HandIn)), Command::HandIn(HandInCommand::Confirm(true))]))), Do("delete", delete), Press("Close"), Press("Answer 0")]),
-    flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
+    flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::OpenLesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
     flow("a repair", &[Settle, PAY, Settle, Wait(1), TAMPER, FORGE, Press("Write to disk"), Press("Restart")], &[Press("Repair"), Wait(2), Wait(10), Press("Done")]),
     flow("a longer delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "5000")), Do("type a delay", |tab| edit(tab, Field::DelayMin, "1000")), APPLY]),
@@ -108,7 +108,7 @@ const PAY: Move = Press("Pay Bob");
 const PAID: &[Move] = &[Settle, PAY, Settle, Wait(1)];
 const PLAY: Move = Do("play or pause", |tab| Some(Command::Play(!tab.controller.is_playing())));
 const START_AGAIN: Move = Do("start again", |_| Some(Command::Reset { seed: 3 }));
-const OPEN_TOUR: Move = Do("open the tour", |_| Some(Command::Lesson(TOUR)));
+const OPEN_TOUR: Move = Do("open the tour", |_| Some(Command::OpenLesson(TOUR)));
 const TAMPER: Move = Do("press a block", press_block);
 
 const COMPARE: Move = Do("open Compare", |tab| {
@@ -131,13 +131,13 @@ const SEARCH: Move = Do("find a failure", |tab| {
 });
 
 const ONWARD: Move = Do("go on in the lesson", |tab| {
-    let next = Some(Command::Story(LessonCommand::Next));
+    let next = Some(Command::Lesson(LessonCommand::Next));
     tab.view().buttons.into_iter().find(|button| button.command == next)?.command
 });
 
 const QUESTION: Move = Do("open a lesson", |tab| {
     let lesson = "who_may_lead";
-    (tab.controller.saved_lesson_name() != Some(lesson)).then_some(Command::Lesson(lesson))
+    (tab.controller.saved_lesson_name() != Some(lesson)).then_some(Command::OpenLesson(lesson))
 });
 
 const ANSWERED: &[Move] = &[QUESTION, Press("Answer 1")];

@@ -87,7 +87,7 @@ fn an_open_inspector_follows_and_escape_closes_the_menu_first() {
     press(controller, "S2");
     press(controller, "S2");
     assert_eq!(controller.server_with_menu(), Some(id("S2")));
-    controller.send(Command::Press(Shortcut::Back, None));
+    controller.send(Command::Shortcut(Shortcut::Back, None));
     assert_eq!(controller.server_with_menu(), None);
     assert_eq!(controller.screen.state.selection, Some(Selection::Server(id("S2"))));
 }
@@ -97,7 +97,7 @@ fn keys_act_on_the_server_whose_menu_is_open() {
     let controller = &mut five_servers();
     press(controller, "S3");
     for first in ["Restart S3", "Crash S3"] {
-        controller.send(Command::Press(Shortcut::Power, None));
+        controller.send(Command::Shortcut(Shortcut::Power, None));
         assert_eq!(labels(controller)[0], first);
     }
 }
@@ -166,9 +166,9 @@ fn the_menu_the_inspector_the_palette_and_the_keys_do_the_same() {
         let mut entries = controller.server_menu(id("S2")).entries.into_iter();
         let command = entries.find(|entry| entry.label.starts_with(words)).expect(words).command;
 
-        let buttons = &controller.inspector().unwrap().deeds;
-        let button = buttons.iter().find(|button| button.words.starts_with(words)).expect(words);
-        assert_eq!((&button.does[0], button.key.is_some()), (&command, true), "{words}");
+        let buttons = &controller.inspector().unwrap().actions;
+        let button = buttons.iter().find(|button| button.label.starts_with(words)).expect(words);
+        assert_eq!((&button.commands[0], button.key.is_some()), (&command, true), "{words}");
         let mut palette = controller.palette();
         palette.set_text("S2".to_owned());
         assert!(palette.found.iter().any(|found| found.entry.command == command), "{words}");

@@ -35,7 +35,7 @@ enum Step {
     Forge,
     LookBack,
     ViewBranch,
-    GoOn,
+    MakeLive,
     DropBranch,
     Preset,
     Seed,
@@ -74,7 +74,7 @@ enum Step {
 const WEIGHTS: [(Step, usize); 38] = {
     use Step::*;
     [
-        (Pay, 24), (Repair, 1), (LookBack, 6), (ViewBranch, 2), (GoOn, 6), (DropBranch, 1),
+        (Pay, 24), (Repair, 1), (LookBack, 6), (ViewBranch, 2), (MakeLive, 6), (DropBranch, 1),
         (Preset, 4), (Seed, 4), (StartAnew, 1), (SwitchRule, 5), (LoadByScript, 2), (OpenLink, 2),
         (FinishLoad, 9), (CancelLoad, 1), (Compare, 3), (Leave, 4), (Adopt, 5), (Back, 2),
         (Forward, 2), (Undo, 8), (List, 1), (Open, 8), (Rename, 2), (Download, 2), (OpenFile, 2),
@@ -293,7 +293,7 @@ impl Tab {
         let rules = branches.shown().world().config().rules;
         Some(match step {
             Step::ViewBranch => SessionCommand::View(branch),
-            Step::GoOn => SessionCommand::GoOn(branch),
+            Step::MakeLive => SessionCommand::MakeLive(branch),
             Step::DropBranch => SessionCommand::Delete(branch),
             Step::Preset => SessionCommand::StartWith(Box::new(Config { rules, ..small_config() })),
             Step::Seed => SessionCommand::StartAgain { seed: self.rng.random_range(0..10) },
