@@ -26,7 +26,6 @@ use tokio::sync::oneshot;
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(50);
 
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum HostError {
     #[error("port {0} is in use. Choose another with --port")]
     PortInUse(u16),

@@ -21,7 +21,6 @@ mod link;
 mod tests;
 
 pub use decoder::{Decoder, text};
-#[doc(hidden)]
 pub use link::repair_fragment;
 pub use link::{Fragment, Link, LinkOptions, Pair};
 
@@ -35,7 +34,6 @@ pub const MAX_BYTES: usize = 16 << 20;
 
 /// The reason why a file is not usable as text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum InputError {
     #[error("it is longer than {} MB", MAX_BYTES >> 20)]
     TooLong,
@@ -89,7 +87,6 @@ pub fn normalize(text: &str) -> String {
 
 /// Undoes a word processor's curly quotes and no-break spaces in JSON. Valid JSON is returned
 /// unchanged, so curly quotes in its strings survive.
-#[doc(hidden)]
 pub fn json(text: &str) -> Cow<'_, str> {
     const QUOTES: [char; 3] = ['“', '”', '„'];
     let text = text.trim_start_matches('\u{feff}');
@@ -101,7 +98,6 @@ pub fn json(text: &str) -> Cow<'_, str> {
 
 /// Reads only the `version` field of a JSON document. A parser checks that first, because a newer
 /// version may have any other fields. `V` is `u32`, or `Option<u32>` if the field may be missing.
-#[doc(hidden)]
 pub fn format_version<V: DeserializeOwned>(text: &str) -> serde_json::Result<V> {
     #[derive(Deserialize)]
     struct Versioned<V> {
@@ -112,7 +108,6 @@ pub fn format_version<V: DeserializeOwned>(text: &str) -> serde_json::Result<V> 
 
 /// The kind of document that a text appears to be. It may still be malformed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     Scenario,
     /// A run, or unrecognized JSON, for which the run parser gives the error.

@@ -37,7 +37,6 @@ pub struct Fragment<'a>(&'a str);
 
 /// One `key=value` pair or bare key of a [`Fragment`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Pair<'a> {
     pub key: &'a str,
     /// The text after the first `=`, or `None` for a bare key.
@@ -84,7 +83,6 @@ impl<'a> Fragment<'a> {
 
 /// The target of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Link {
     /// A run or a scenario, by its code.
     Run(String),
@@ -102,7 +100,6 @@ pub enum Link {
 
 /// The options of a link that opens a lesson or a comparison, as they were written.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LinkOptions {
     /// The step to begin with.
     pub step: Option<String>,

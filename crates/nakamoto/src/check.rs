@@ -15,7 +15,6 @@ use std::fmt;
 
 /// A rule that holds after every event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Invariant {
     /// A chain's payments only move money that the payer has, and explain the node's balances.
     Conservation,
@@ -31,7 +30,6 @@ pub enum Invariant {
 
 /// The first violation of an invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Violation {
     pub invariant: Invariant,
     pub server: ServerId,

@@ -44,7 +44,6 @@ pub struct Comparison {
 
 /// A user's action that means something only to Raft.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SkippedAction {
     pub at: Time,
     pub action: Action,
@@ -53,7 +52,6 @@ pub struct SkippedAction {
 /// The error for a run that is too long to compare.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the run lasts {duration}, but at this block interval at most {limit} can be compared")]
-#[non_exhaustive]
 pub struct TooLong {
     pub duration: Span,
     pub limit: Span,

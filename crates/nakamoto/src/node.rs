@@ -95,10 +95,6 @@ impl Node {
         &self.mempool
     }
 
-    pub(crate) fn mining(&self) -> Option<&Mining> {
-        self.mining.as_ref()
-    }
-
     pub(crate) fn next_wake(&self) -> Option<Time> {
         Some(self.mining.as_ref()?.due().min(self.announce_at?))
     }

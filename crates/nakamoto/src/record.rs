@@ -33,7 +33,6 @@ pub struct Record {
 
 /// A block that some server has held.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MinedBlock {
     pub block: Block,
     /// The time at which it was mined, or first seen.
@@ -46,7 +45,6 @@ pub struct MinedBlock {
 
 /// Whether a server runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Power {
     Up,
     Paused,
@@ -55,7 +53,6 @@ pub enum Power {
 
 /// A server's state, from one moment until its next change.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ServerState {
     pub since: Time,
     pub power: Power,
@@ -81,7 +78,6 @@ pub(crate) struct HashCount {
 
 /// A client's request, and everything that the client has learned about it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RequestRecord {
     pub id: RequestId,
     pub operation: Operation,

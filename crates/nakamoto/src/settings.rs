@@ -10,7 +10,6 @@ use std::ops::RangeInclusive;
 
 /// The protocol that Raft is compared with.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Protocol {
     /// Every server mines, and follows the chain with the most work.
     #[default]
@@ -29,7 +28,6 @@ pub struct Settings {
 
 /// A setting that cannot be read, or is out of its range. The variants hold the wrong value.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[non_exhaustive]
 pub enum SettingsError {
     #[error(
         "the block interval must be a duration from {min} to {max}, not '{0}'",
@@ -52,9 +50,9 @@ pub enum SettingsError {
 
 impl Settings {
     /// The allowed block intervals. The longest is Bitcoin's.
-    pub const INTERVALS: RangeInclusive<Span> = Span::ms(10)..=Span::secs(600);
+    pub(crate) const INTERVALS: RangeInclusive<Span> = Span::ms(10)..=Span::secs(600);
     /// The allowed numbers of confirmations.
-    pub const CONFIRMATIONS: RangeInclusive<u32> = 1..=30;
+    pub(crate) const CONFIRMATIONS: RangeInclusive<u32> = 1..=30;
 
     /// Validates the settings. Under [`Protocol::NoConsensus`], the interval and the confirmations
     /// have no effect.

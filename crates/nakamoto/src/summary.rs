@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 
 /// The totals of a [`Record`] at one moment. Balance checks are not counted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The payments that were submitted.
     pub payments: usize,

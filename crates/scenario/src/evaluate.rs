@@ -139,7 +139,7 @@ impl Condition {
     }
 
     /// Returns the name of a server or client that the condition mentions but the world lacks.
-    pub fn unknown_name(&self, world: &World) -> Option<String> {
+    pub(crate) fn unknown_name(&self, world: &World) -> Option<String> {
         let no_server = |id: ServerId| world.node(id).is_none().then(|| id.to_string());
         let no_client = |id: ClientId| world.client(id).is_none().then(|| id.to_string());
         match *self {

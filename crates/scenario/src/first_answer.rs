@@ -11,7 +11,7 @@ pub struct FirstAnswer {
 
 impl FirstAnswer {
     /// The time of an answer from a release that recorded none.
-    pub const UNDATED: u64 = 0;
+    pub(crate) const UNDATED: u64 = 0;
 
     pub fn undated(chosen: Option<usize>) -> Self {
         Self { chosen, unix_seconds: Self::UNDATED }

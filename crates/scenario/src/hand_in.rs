@@ -34,7 +34,6 @@ pub struct HandIn {
 
 /// The mark for one question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mark {
     Right,
     Wrong,
@@ -56,7 +55,6 @@ impl fmt::Display for Mark {
 
 /// The reason why handed-in work cannot be marked.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum HandInError {
     #[error("its name and answers are malformed: {0}")]
     Malformed(String),
@@ -73,7 +71,6 @@ pub enum HandInError {
 }
 
 /// The part of a played lesson that is needed to mark answers.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct AnswerKey {
     fingerprint: String,
@@ -119,7 +116,6 @@ impl HandIn {
     }
 
     /// Returns a name without case and spacing, in which a student may type it differently.
-    #[doc(hidden)]
     pub fn comparable_name(name: &str) -> String {
         let is_spacing = |letter: char| {
             letter.is_whitespace()
@@ -135,7 +131,6 @@ impl HandIn {
     }
 
     /// Returns the fingerprint of the questions, and the answers.
-    #[doc(hidden)]
     pub fn into_answers(self) -> (String, Vec<Option<usize>>) {
         (self.questions, self.answers)
     }
@@ -195,7 +190,6 @@ impl AnswerKey {
 
 impl Question {
     /// Returns the mark for choosing an option, or for skipping the question.
-    #[doc(hidden)]
     pub fn mark(&self, chosen: Option<usize>) -> Mark {
         match chosen {
             None => Mark::Skipped,

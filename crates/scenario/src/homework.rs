@@ -28,7 +28,6 @@ pub struct Homework {
 /// The work on one lesson or challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct LessonWork {
     pub lesson: LessonSource,
     /// The engine revision on which a teacher's lesson was answered. The course needs none, because
@@ -51,7 +50,6 @@ pub struct LessonWork {
 /// The place where a grader finds a lesson's text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum LessonSource {
     /// The name of a lesson of the course.
     Course(String),
@@ -60,7 +58,6 @@ pub enum LessonSource {
 }
 
 /// A [`Homework`] whose lessons were decoded one by one, so that a malformed one spoils no other.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct HomeworkParts {
     pub name: String,
@@ -68,7 +65,6 @@ pub struct HomeworkParts {
 }
 
 /// The work on one lesson that cannot be decoded.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct MalformedWork {
     /// The lesson, if that much can be decoded.
@@ -170,7 +166,6 @@ impl LessonWork {
     }
 
     /// Returns the first answer to each question, or `None` for one that is still open.
-    #[doc(hidden)]
     pub fn first_answers(&self) -> Vec<Option<FirstAnswer>> {
         let answers = self.answers.iter().enumerate().map(|(question, &chosen)| {
             match self.times.get(question) {
@@ -182,7 +177,6 @@ impl LessonWork {
         answers.collect()
     }
 
-    #[doc(hidden)]
     pub fn set_first_answers(&mut self, answers: &[Option<FirstAnswer>]) {
         self.answers = answers.iter().map(|answer| answer.as_ref()?.chosen).collect();
         self.times = answers.iter().map(|answer| Some(answer.as_ref()?.unix_seconds)).collect();
@@ -192,7 +186,6 @@ impl LessonWork {
     }
 
     /// Rewrites answers to an earlier wording of a lesson of the course for today's.
-    #[doc(hidden)]
     pub fn update_questions(&mut self) {
         if matches!(self.lesson, LessonSource::Course(_)) {
             former_questions::update(&mut self.questions, &mut self.answers);

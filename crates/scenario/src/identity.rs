@@ -11,7 +11,6 @@ const FINGERPRINT_DIGITS: usize = 16;
 
 /// The part in which two challenges set different tasks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum Difference {
     #[error("its cluster has different settings")]
     Settings,
@@ -71,7 +70,6 @@ impl Scenario {
     /// Returns a digest that all wordings of a lesson share. It covers the runs, the steps, the
     /// options' conditions in their order, and the challenge. It covers the title too, so that a
     /// teacher can set the same questions again. Do not store it: it may change with any release.
-    #[doc(hidden)]
     pub fn outline(&self) -> Hash {
         let statements = self.statements().map(|(_, statement)| statement);
         let statements = statements.take_while(|statement| **statement != Statement::Solution);

@@ -94,7 +94,6 @@ mod view;
 pub use comparison::{Comparison, Operator};
 pub use condition::{Condition, Fate, ServerBalance, ServerState};
 pub use export::to_text;
-#[doc(hidden)]
 pub use first_answer::FirstAnswer;
 pub use goal::{Attempt, Forbidden, Goal, Outcome};
 pub use hand_in::*;
@@ -116,6 +115,5 @@ pub use script::{Block, Scenario};
 pub use seek::Seek;
 pub use statement::{LONGEST_RUN, PATIENCE, Statement};
 pub use submission::{Grade, Grading, Submission, SubmissionError};
-#[doc(hidden)]
 pub use summary::Summary;
 pub use view::View;

@@ -179,7 +179,6 @@ impl Preparation {
     }
 
     /// Returns the simulation that is being stepped; `None` until a cluster is set up.
-    #[doc(hidden)]
     pub fn simulation(&self) -> Option<&Simulation> {
         let in_inquiry = self.inquiry.as_ref().and_then(Inquiry::simulation);
         in_inquiry.or(self.player.as_ref().map(Player::stepped_simulation))
@@ -237,7 +236,7 @@ impl Preparation {
     }
 
     /// Returns the first run. Call this after the scenario has finished.
-    pub fn into_playback(self) -> Playback {
+    pub(crate) fn into_playback(self) -> Playback {
         let first = self.finished.into_iter().chain(self.player).next();
         first.expect("a parsed scenario sets up a cluster").into_playback(&self.scenario)
     }

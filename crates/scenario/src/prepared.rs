@@ -13,7 +13,6 @@ pub struct PreparedLesson {
 
 /// A step, with the run in which it happens.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct LessonStep<'a> {
     pub step: &'a Step,
     pub playback: &'a Playback,
@@ -83,7 +82,6 @@ impl PreparedLesson {
     }
 
     /// Returns the sentence to end with: the lesson's `know`, or else its first comment.
-    #[doc(hidden)]
     pub fn conclusion(&self) -> Option<&str> {
         self.know().or(Some(self.claim()).filter(|comment| !comment.is_empty()))
     }

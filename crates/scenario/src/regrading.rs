@@ -8,7 +8,6 @@ use raftbank_bank::base::Revision;
 
 /// Plays a challenge on the engine revision of a submission, and grades that there, in slices.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Regrading {
     scenario: Scenario,
     submission: Submission,

@@ -303,7 +303,6 @@ impl Player {
     }
 
     /// Sums up the run so far. `lines` is as for [`Summary::of`].
-    #[doc(hidden)]
     pub fn summary(&self, lines: &[usize]) -> Summary {
         Summary::of(&self.simulation, &self.past, lines)
     }
@@ -435,7 +434,6 @@ impl Player {
     }
 
     /// Adds a line to the transcript if any requests are unanswered.
-    #[doc(hidden)]
     pub fn note_unanswered(&mut self) {
         let clients = || self.simulation.world().clients();
         let unanswered = clients().map(|client| client.unanswered()).sum();

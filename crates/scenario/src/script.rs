@@ -114,7 +114,6 @@ impl Scenario {
     }
 
     /// Whether the scenario has steps or a goal.
-    #[doc(hidden)]
     pub fn is_lesson(&self) -> bool {
         let mut statements = self.statements();
         statements

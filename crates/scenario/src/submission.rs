@@ -37,7 +37,6 @@ pub struct Submission {
 
 /// The reason why a submission cannot be graded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum SubmissionError {
     #[error("its solution is malformed: {0}")]
     Malformed(String),
@@ -118,7 +117,6 @@ impl Submission {
 
 /// The result of grading a submission.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Grade {
     /// The time at which the goal was reached, or a sentence on why it was not.
     pub result: Result<Time, String>,
@@ -154,7 +152,6 @@ impl Grading {
     /// # Panics
     ///
     /// If this grading has gone beyond the set-up.
-    #[doc(hidden)]
     pub fn branch(&self, submission: &Submission) -> Result<Self, SubmissionError> {
         let turn = self.simulation().world().turn();
         assert!(turn <= self.shared_turns(), "only the set-up is common to all submissions");
@@ -163,7 +160,6 @@ impl Grading {
 
     /// Replays one turn of the set-up. Returns true instead if this is the last moment for
     /// [`Self::branch`].
-    #[doc(hidden)]
     pub fn advance_set_up(&mut self) -> Result<bool, SubmissionError> {
         let is_done = self.simulation().world().turn() >= self.shared_turns();
         Ok(is_done || self.turn()?.is_some() || self.is_replayed)
@@ -232,7 +228,6 @@ impl Grading {
     }
 
     /// Advances by one step or action. Returns [`Grade::result`] once it is decided.
-    #[doc(hidden)]
     pub fn advance_once(&mut self) -> Result<Option<Result<Time, String>>, SubmissionError> {
         let result = match (self.turn()?, self.attempt.outcome()) {
             (Some(impossible), _) => Err(impossible),
@@ -250,7 +245,6 @@ impl Grading {
     }
 
     /// Returns the simulation as far as it has been graded.
-    #[doc(hidden)]
     pub fn simulation(&self) -> &Simulation {
         self.replay.simulation()
     }

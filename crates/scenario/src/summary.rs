@@ -14,9 +14,7 @@ const LINES_NAMED: usize = 10;
 type HashAt<'a> = &'a dyn Fn(Index) -> Option<Hash>;
 
 /// The lines with which a run ends.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The bank's balances, such as `Alice 90, Bob 110`.
     pub balances: String,

@@ -11,7 +11,6 @@ use raftbank_raft::base::{Membership, ServerId, Term};
 
 /// The cluster's leader, as far as it is known.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Leadership<'a> {
     /// The running or paused leader with the highest term. A candidate in a later term does not
     /// count against it, since an isolated candidate cannot stop a majority.
@@ -23,7 +22,6 @@ pub enum Leadership<'a> {
 
 /// A leader's ability to commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Authority {
     /// The voters that it reaches and that are not in a later term.
     pub supporters: Tally,
@@ -33,7 +31,6 @@ pub struct Authority {
 
 /// The reason why a leader cannot commit. The first variant that applies is returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Obstacle {
     Paused,
     /// The given server leads the given later term.

@@ -22,7 +22,6 @@ use raftbank_raft::base::{Index, Map, Membership, ServerId, Set, Term};
 
 /// The known state of a cluster at one instant.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct ClusterView {
     /// The servers, ordered by id.
     pub servers: Vec<ServerView>,
@@ -38,7 +37,6 @@ pub struct ClusterView {
 
 /// The known state of one server.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ServerView {
     pub id: ServerId,
     /// Its name in the source. It may be any text, so escape it.
@@ -68,7 +66,6 @@ pub struct ServerView {
 
 /// Whether a server is up, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Status {
     Running,
     /// Keeps its state, but neither sends nor replies.
@@ -82,7 +79,6 @@ pub enum Status {
 
 /// A fault of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LinkFault {
     Cut,
     /// The link has its own delay or loss rate.
@@ -91,7 +87,6 @@ pub enum LinkFault {
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct MessageView {
     pub id: u64,
     pub from: Party,
@@ -103,7 +98,6 @@ pub struct MessageView {
 
 /// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Party {
     Server(ServerId),
     /// A client, by its number.
@@ -112,7 +106,6 @@ pub enum Party {
 
 /// The kind of a message, in as much detail as a diagram shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MessageKind {
     /// Entries or a snapshot, with the term and index of the last entry.
     Entries(Term, Index),

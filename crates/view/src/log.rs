@@ -6,7 +6,6 @@ use raftbank_raft::base::{Index, Map, Term};
 
 /// A log's extent, and a window of its entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LogView {
     pub last: Option<Index>,
     pub last_term: Option<Term>,
@@ -16,7 +15,6 @@ pub struct LogView {
 
 /// The content of a log at one index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Slot {
     Entry(Entry),
     /// A snapshot covers it, so it is committed.
@@ -28,7 +26,6 @@ pub enum Slot {
 
 /// The known properties of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     pub term: Term,
     /// A hash of its content.

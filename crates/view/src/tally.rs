@@ -4,7 +4,6 @@ use raftbank_raft::base::{Membership, ServerId, Set, majority};
 
 /// A subset of a membership's voters, such as those that voted, hold an entry or can be reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tally {
     pub members: Membership,
     pub counted: Set<ServerId>,
@@ -12,7 +11,6 @@ pub struct Tally {
 
 /// The count within one set of voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Share {
     pub counted: usize,
     pub needed: usize,

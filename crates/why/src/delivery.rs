@@ -26,7 +26,6 @@ const FORECAST_HISTORY_EVENTS: u64 = 8_192;
 
 /// A message and its outcome.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Delivery {
     /// The message as received, which differs from the one sent if it was tampered with.
     pub envelope: Envelope,
@@ -37,7 +36,6 @@ pub struct Delivery {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum DeliveryOutcome {
     /// The message arrives beyond the forecast's step limit.
     InFlight,
@@ -49,7 +47,6 @@ pub enum DeliveryOutcome {
 
 /// A receiver's handling of a message.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Handling {
     pub decision: Decision,
     /// The facts that the receiver reported as a result.
@@ -62,7 +59,6 @@ pub struct Handling {
 
 /// The check that a message failed at its receiver, or `Accepted` if it passed them all.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Decision {
     /// The vote was granted, the entries or snapshot chunk were accepted, or the reply was
     /// processed.

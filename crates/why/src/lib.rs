@@ -96,10 +96,8 @@ pub use progress::{BlockFate, Milestone, MinedBlock, RequestProgress, progress};
 pub use question::Question;
 pub use reply::Response;
 pub use request_history::{holds, is_about};
-#[doc(hidden)]
 pub use reused_number::{holds_request, other_payment};
 pub use server::state as server_state;
-#[doc(hidden)]
 pub use signed_commit::{awaits_signatures, commits_by_signed_block};
 pub use words::took;
 

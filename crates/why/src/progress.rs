@@ -17,7 +17,6 @@ use raftbank_view::Tally;
 
 /// The progress of a request that its client still remembers.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct RequestProgress {
     pub request: Request,
     /// The reply that the client has received, if any.
@@ -30,7 +29,6 @@ pub struct RequestProgress {
 
 /// An event in the life of a request.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Milestone {
     /// The client sent it to this server.
     Sent(ServerId),
@@ -65,7 +63,6 @@ pub enum Milestone {
 
 /// A block that contains the request.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct MinedBlock {
     pub miner: ServerId,
     pub block: Block,
@@ -76,7 +73,6 @@ pub struct MinedBlock {
 
 /// The present state of a mined block.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum BlockFate {
     Committed,
     /// The latest leader has it, and is not known to be cut off. These voters have it on disk.

@@ -14,7 +14,6 @@ use std::collections::VecDeque;
 
 /// The state of the reply to a request.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Response {
     Sent(Envelope),
     /// The reply is waiting for the receiver's disk, and will be this one if nothing intervenes.

@@ -15,7 +15,6 @@ const PREFIX: &str = "1.";
 /// The replacement of some lines of Figure 2 by some lines of a script. Either range may be empty.
 /// Lines are counted from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Edit {
     pub original: Range<usize>,
     pub changed: Range<usize>,
@@ -23,7 +22,6 @@ pub struct Edit {
 
 /// The reason why the code of a link gives no script.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum LinkError {
     #[error("this version of Raftbank has no suggested change of that name")]
     UnknownName,

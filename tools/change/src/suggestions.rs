@@ -5,7 +5,6 @@ use crate::FIGURE_2;
 
 /// A change of one rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Suggestion {
     /// The name in links.
     pub name: &'static str,

@@ -40,7 +40,6 @@ const SYSTEM_NAMES: [&str; 11] = [
 
 /// A file whose text is ready for [`Class::add`](crate::Class::add).
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TextFile {
     /// Its name, after those of the ZIP files and folders around it.
     pub path: String,

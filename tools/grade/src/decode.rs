@@ -8,7 +8,6 @@ pub(crate) const CONTAINER_BYTES_MAX: usize = 512 << 20;
 
 /// The reason why a file cannot be searched for links.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum DecodeError {
     #[error(
         "it is a document or a workbook (.docx, .xlsx, .ods), or another kind of ZIP file. Open it, and copy the link into a text file, or save a table as CSV"

@@ -6,7 +6,6 @@ use raftbank_sim::sim::run::link::LinkError;
 
 /// The reason why a link, or one lesson in it, cannot be graded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum GradeError {
     #[error("'{0}' is not a link")]
     NotALink(String),

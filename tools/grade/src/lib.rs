@@ -69,18 +69,15 @@ pub use archive::{FILES_MAX, TextFile, UNPACKED_BYTES_MAX, is_hidden, unpack};
 pub use class::Class;
 pub use decode::{DecodeError, decode};
 pub use error::GradeError;
-#[doc(hidden)]
 pub use file::{HEAD_BYTES, bytes_needed, read_needed};
 pub use questions::QuestionTally;
 pub use raftbank_scenario::Mark;
 pub use raftbank_scenario::library::Entry;
-#[doc(hidden)]
 pub use read::{count_links, hides_work, homework_json};
 #[cfg(not(target_arch = "wasm32"))]
 pub use review::{Review, review};
 pub use row::{GradedLesson, Row, State, Verdict};
 pub use sheet::Table;
-#[doc(hidden)]
 pub use sheet::overview;
 
 /// The limits of a grade, to be shown with every table.

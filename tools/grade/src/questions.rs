@@ -11,7 +11,6 @@ use std::sync::Arc;
 /// The first answers of a class to one question. Each of its texts is a single line without control
 /// characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct QuestionTally {
     /// The lesson, as [`GradedLesson::label`] names it.
     pub lesson: String,

@@ -8,7 +8,6 @@ use raftbank_scenario::{Grade, Regrading, Scenario, Submission};
 
 /// A replayed solution.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Review {
     pub title: String,
     /// The digest of the challenge's text, unless it is a challenge of the course.

@@ -14,7 +14,6 @@ const TEXT_MAX: usize = 500;
 /// One submission, with or without a usable link. Each of its texts is a single line without
 /// control characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// Its file and line, or its position among the arguments.
     pub source: String,
@@ -47,7 +46,6 @@ pub enum State {
 
 /// A student's graded work on one lesson or challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GradedLesson {
     /// The name of a lesson of the course. Any other lesson has a digest of its text in brackets,
     /// and then its title, so that it cannot pass for one of the course.
@@ -155,7 +153,7 @@ impl Row {
     }
 
     /// Says how much of the core path the row lacks. It is empty unless the row is graded.
-    pub fn core_path_summary(&self) -> String {
+    pub(crate) fn core_path_summary(&self) -> String {
         let State::Graded(lessons) = &self.state else { return String::new() };
         let answered = || lessons.iter().filter(|lesson| !lesson.marks.is_empty());
         let begun: Vec<_> = core_path()

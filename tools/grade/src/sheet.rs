@@ -22,7 +22,6 @@ const FORM_CELL_MAX: usize = 40;
 
 /// The rows as text in columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Table {
     pub heading: Vec<String>,
     /// A line of cells for each row, as long as the heading.

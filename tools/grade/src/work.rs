@@ -145,7 +145,6 @@ impl Lesson {
                 Err(GradeError::LongLesson)
             }
             LessonSource::Text(text) => Ok(Self::Text(text.into())),
-            _ => Err(GradeError::NoLesson),
         }
     }
 }

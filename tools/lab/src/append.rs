@@ -15,7 +15,6 @@ use std::str::FromStr;
 /// Its text names the fields as the paper does, in any order:
 /// `term=3 prevLogIndex=1 prevLogTerm=1 entries=[3 3] leaderCommit=2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AppendEntries {
     /// The leader's term. Without one, the message is taken to come from the current leader.
     pub term: Option<Term>,
@@ -27,7 +26,6 @@ pub struct AppendEntries {
 
 /// The effect of an [`AppendEntries`] on a follower.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Delivery {
     pub follower: ServerId,
     /// The follower's term before the message: as given, or else that of its last entry.
@@ -45,7 +43,6 @@ pub struct Delivery {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum AppendError {
     #[error(
         "“{0}” is not a field; write term, prevLogIndex, prevLogTerm, entries or leaderCommit, \

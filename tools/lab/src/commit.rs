@@ -11,7 +11,6 @@ use raftbank_raft::base::{Index, ServerId, Term};
 /// The commitIndex that a leader may reach by counting replicas, once every follower has
 /// acknowledged the entries that it shares with the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Commit {
     pub leader: ServerId,
     pub term: Term,
@@ -26,7 +25,6 @@ pub struct Commit {
 
 /// The reason why a server cannot be the leader of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum CommitError {
     #[error("its log is not given")]
     UnknownLog,

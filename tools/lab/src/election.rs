@@ -47,7 +47,7 @@ impl Ballot {
 
 impl Logs {
     /// Returns every server's vote, assuming that this candidate asks first.
-    pub fn ballots(&self, candidate: ServerId) -> impl Iterator<Item = Ballot> + '_ {
+    pub(crate) fn ballots(&self, candidate: ServerId) -> impl Iterator<Item = Ballot> + '_ {
         let candidate_last = last(&self[candidate]);
         self.iter().map(move |(voter, log)| Ballot {
             voter,
@@ -106,7 +106,7 @@ impl<'a> Election<'a> {
     }
 
     /// Returns the running servers whose votes cannot be predicted.
-    pub fn unknown_voters(&self) -> Vec<ServerId> {
+    pub(crate) fn unknown_voters(&self) -> Vec<ServerId> {
         self.logs.unknown_servers().into_iter().filter(|server| !self.is_down(*server)).collect()
     }
 

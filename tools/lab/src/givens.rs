@@ -16,7 +16,6 @@ const MESSAGE_KEYS: [&str; 5] = ["term", "prevIndex", "prevTerm", "entries", "co
 
 /// The facts that some questions need besides the logs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Givens {
     pub leader: Option<ServerId>,
     pub follower: Option<ServerId>,

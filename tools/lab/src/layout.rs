@@ -33,7 +33,7 @@ pub(crate) struct Clash {
 
 impl Layout {
     /// Sets the names. Keeps only letters, digits, spaces, `-` and `_`, so that a name fits a link.
-    pub fn set_names<N: AsRef<str>>(&mut self, names: impl IntoIterator<Item = N>) {
+    pub(crate) fn set_names<N: AsRef<str>>(&mut self, names: impl IntoIterator<Item = N>) {
         let is_allowed = |letter: &char| letter.is_alphanumeric() || " -_".contains(*letter);
         self.names.clear();
         for name in names.into_iter().take(MAX_LOGS) {
@@ -49,7 +49,7 @@ impl Layout {
     }
 
     /// Returns the typed names, which are empty if they are the default ones.
-    pub fn typed_names(&self) -> &[String] {
+    pub(crate) fn typed_names(&self) -> &[String] {
         &self.names
     }
 

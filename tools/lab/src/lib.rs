@@ -59,7 +59,6 @@ pub use logs::{Logs, MAX_ENTRIES, MAX_LOGS, MAX_TERM, entries, last};
 pub use occurrence::Occurrence;
 pub use parse::{ParseError, TermError, parse_log, parse_term};
 // Only for the page and the program, which must each handle every question.
-#[doc(hidden)]
 pub use question::Question;
 pub use read::{Notation, ReadError, Reading, Table};
 pub use repair::{Backup, Exchange, Repair, RepairError, Reply};

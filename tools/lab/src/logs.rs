@@ -95,7 +95,7 @@ impl Logs {
     }
 
     /// Whether this server's log is given.
-    pub fn is_known(&self, server: ServerId) -> bool {
+    pub(crate) fn is_known(&self, server: ServerId) -> bool {
         usize::from(server.number()) <= self.size()
     }
 

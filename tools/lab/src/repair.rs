@@ -41,7 +41,6 @@ pub enum Reply {
 
 /// The rule by which a leader lowers nextIndex after a rejection.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Backup {
     #[default]
     OneEntry,

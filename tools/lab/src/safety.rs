@@ -72,7 +72,7 @@ impl Safety {
     }
 
     /// Returns a server that can lead with this entry, and so commit it.
-    pub fn committer(&self, entry: Position) -> Option<ServerId> {
+    pub(crate) fn committer(&self, entry: Position) -> Option<ServerId> {
         self.leaders.iter().copied().find(|leader| has(&self.logs[*leader], entry))
     }
 

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 
 /// A [`Report`] with the overall outcome, the unproven findings and a diagnosis of each run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Analysis {
     pub report: Report,
     pub outcome: Outcome,
@@ -34,7 +33,6 @@ pub struct Analysis {
 
 /// A failure that `raftbank test` recorded in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TestFailure {
     /// The test's position in [`Log::tests`].
     pub test: usize,
@@ -78,7 +76,6 @@ pub enum Outcome {
 
 /// An apparent violation that the log does not prove.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Suspicion {
     pub finding: Finding,
     /// The reason why the finding is unproven, as a clause: "lines are missing from the log".

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 /// Metadata for the event at the same position of [`Log::events`](crate::Log::events). The event's
 /// *speaker* is the server that printed its line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Context {
     pub format: Format,
     pub detail: Option<Detail>,
@@ -41,7 +40,7 @@ impl Context {
     }
 
     /// Returns a term that the event's speaker has reached, or 0 if the event shows none.
-    pub fn own_term(&self, event: &Event) -> u32 {
+    pub(crate) fn own_term(&self, event: &Event) -> u32 {
         let stated = self.detail.map_or(0, Detail::own_term);
         if matches!(event.kind, EventKind::Received(_)) {
             stated
@@ -53,7 +52,6 @@ impl Context {
 
 /// The syntax of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Format {
     /// Raftbank's own line format: `000412 VOTE S1 -> S2 term=4`.
     Own,
@@ -100,7 +98,6 @@ impl Format {
 /// A fact for which [`EventKind`] has no variant. Its event is an `EventKind::Note` unless stated
 /// otherwise. A term of 0 is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Detail {
     /// The server's current term. It may come with any event, such as a commit.
     Term(u32),
@@ -259,7 +256,6 @@ pub enum Detail {
 
 /// The reason why a server refused its vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Refusal {
     AlreadyVoted,
     OutdatedLog,
@@ -322,7 +318,7 @@ impl FromIterator<Server> for Servers {
 
 impl Detail {
     /// Returns the speaker's own term, or 0 if the detail has none.
-    pub fn own_term(self) -> u32 {
+    pub(crate) fn own_term(self) -> u32 {
         match self {
             Self::Term(term) | Self::PreCandidate { term } | Self::LeaderIs { term, .. } => term,
             _ => 0,

@@ -32,7 +32,7 @@ pub struct Log {
     pub runs: Vec<usize>,
     /// The number of lines without a Raft event.
     pub skipped: usize,
-    /// Unrecognised keywords. [`Reader::with_words`](super::Reader::with_words) maps them to kinds.
+    /// Unrecognised keywords. [`Options::words`](crate::Options::words) maps them to kinds.
     pub unknown_words: UnknownWords,
     /// The first [`FAULTS_KEPT`](crate::FAULTS_KEPT) malformed lines.
     pub faults: Vec<Fault>,
@@ -64,7 +64,6 @@ pub struct Log {
 
 /// One of the files that a log was read from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SourceFile {
     /// The file's name, or empty. It is untrusted text, so escape it.
     pub name: String,
@@ -104,7 +103,6 @@ pub struct Run {
 
 /// A test, as its test harness reported it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Test {
     pub name: String,
     /// `None` if the log ends before the verdict.
@@ -186,7 +184,7 @@ impl Log {
     }
 
     /// Like [`Self::line`], but returns the raw bytes.
-    pub fn line_bytes(&self, number: u32) -> Option<&[u8]> {
+    pub(crate) fn line_bytes(&self, number: u32) -> Option<&[u8]> {
         let position = (number as usize).checked_sub(1)?;
         let from = *self.lines.get(position)? as usize;
         let until = self.lines.get(position + 1).map_or(self.text.len(), |next| *next as usize);
@@ -238,7 +236,7 @@ impl Log {
     /// Returns the names of a run's servers, by number. If the Raft groups of a log have more than
     /// [`MAX_SERVERS`](crate::MAX_SERVERS) servers together, each group numbers its own, and
     /// [`Self::servers`] only has placeholders.
-    pub fn names_in<'a>(&'a self, run: &'a Run) -> &'a [String] {
+    pub(crate) fn names_in<'a>(&'a self, run: &'a Run) -> &'a [String] {
         run.names.as_deref().unwrap_or(&self.servers)
     }
 

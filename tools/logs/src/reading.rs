@@ -47,7 +47,7 @@ impl Log {
 impl Refusal {
     /// Returns the reason as a clause, such as `, because it has already voted`. Empty if it is not
     /// stated.
-    pub fn clause(self) -> &'static str {
+    pub(crate) fn clause(self) -> &'static str {
         match self {
             Self::AlreadyVoted => ", because it has already voted",
             Self::OutdatedLog => ", because the candidate's log is behind",

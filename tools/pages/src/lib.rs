@@ -14,8 +14,8 @@
 
 pub mod change;
 mod grade;
-pub mod lab;
-pub mod log_viewer;
+pub(crate) mod lab;
+pub(crate) mod log_viewer;
 #[cfg(target_arch = "wasm32")]
 pub mod root;
 #[cfg(target_arch = "wasm32")]

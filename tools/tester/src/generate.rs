@@ -45,7 +45,6 @@ const OPERATIONS_PER_KEY: u32 = 16;
 const REAL_TIME_RATE: f64 = 5.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum FaultKind {
     Partition,
     Cut,
@@ -67,7 +66,6 @@ impl FaultKind {
 /// Settings shared by all plans of a search. `None` leaves a choice to the seed or to a
 /// measurement.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Settings {
     pub lockstep: bool,
     pub node_count: Option<u8>,

@@ -43,7 +43,6 @@ pub const MAX_LINE_BYTES: usize = 4 << 20;
 
 /// A skeleton of a node, with Raft left out.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Starter {
     pub language: &'static str,
     pub file: &'static str,

@@ -132,7 +132,6 @@ pub(crate) enum Trigger {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum PlanError {
     #[error("this is not a plan of `raftbank test`: {0}")]
     Json(#[from] serde_json::Error),

@@ -141,7 +141,6 @@ impl Excerpt {
 
     /// Finds the block that contains a request's transfer. The first block is skipped, because it
     /// is not fully verified.
-    #[doc(hidden)]
     pub fn find(&self, request: RequestId) -> Result<(&Block, &Transaction, Outcome), String> {
         Ok(self.find_transfer(request)?)
     }

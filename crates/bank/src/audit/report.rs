@@ -16,7 +16,6 @@ use std::collections::BTreeSet;
 
 /// The facts that one file proves.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Proof {
     /// A one-sentence summary, without a full stop.
     pub summary: String,
@@ -29,7 +28,6 @@ pub struct Proof {
 
 /// The reason that a file proves nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum NoProof {
     #[error("{0}")]
     Unreadable(String),
@@ -45,7 +43,6 @@ pub enum NoProof {
 
 /// The result of auditing a set of files. Files are identified by their position in the input.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Report {
     pub files: Vec<Result<Proof, NoProof>>,
     /// The number of distinct banks. Files of different banks are not compared.
@@ -70,7 +67,6 @@ impl Report {
 
     /// Like [`Self::of`], but trusts the membership in the first `trusted` files, which are the
     /// caller's own chains.
-    #[doc(hidden)]
     pub fn trusting(files: &[Result<Evidence, NoProof>], trusted: usize) -> Self {
         let mut banks: Map<Hash, Vec<(usize, &Evidence)>> = Map::new();
         for (position, file) in files.iter().enumerate() {

@@ -89,7 +89,6 @@ impl Statements {
     }
 
     /// Like [`Self::add`], but also returns both signatures.
-    #[doc(hidden)]
     pub fn add_signed(
         &mut self,
         server: ServerId,
@@ -125,7 +124,6 @@ impl Statements {
     }
 
     /// Returns the highest block of a term that a server has acknowledged.
-    #[doc(hidden)]
     pub fn answer(&self, server: ServerId, term: Term) -> Option<BlockId> {
         self.by_server.get(&server)?.answers.get(&term).map(|(block, _)| *block)
     }

@@ -17,7 +17,6 @@ use crate::base::{AccountId, MAX_CLIENTS};
 use raftbank_input as input;
 use std::fmt;
 
-#[doc(hidden)]
 pub use crate::legacy::payment_list::{PaymentList, is_list, read};
 
 /// Maximum number of lines in a history file.
@@ -109,7 +108,6 @@ pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
 }
 
 /// Formats payments as the plain lines that a bank stores.
-#[doc(hidden)]
 pub fn write(payments: &[Payment]) -> String {
     payments.iter().map(Payment::to_string).collect::<Vec<_>>().join("\n")
 }

@@ -44,7 +44,6 @@
 mod amount;
 pub mod history;
 mod ledger;
-#[doc(hidden)]
 pub mod refusals;
 mod request;
 mod session;

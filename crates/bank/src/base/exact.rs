@@ -25,7 +25,6 @@ pub fn serialize<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S:
     }
 }
 
-#[doc(hidden)]
 pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
     match serde_json::Value::deserialize(deserializer)? {
         serde_json::Value::String(digits) => digits.parse().map_err(D::Error::custom),

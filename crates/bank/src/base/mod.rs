@@ -4,7 +4,6 @@
 pub mod base64url;
 pub mod exact;
 mod id;
-#[doc(hidden)]
 pub mod json;
 mod quote;
 pub mod verdict;

@@ -50,7 +50,7 @@ impl Candidate {
     }
 
     /// Sets the membership change that the block carries.
-    pub fn with_membership(mut self, membership: Option<Membership>) -> Self {
+    pub(crate) fn with_membership(mut self, membership: Option<Membership>) -> Self {
         self.body.membership = membership;
         self.header.body_root = self.body.root();
         self

@@ -24,11 +24,6 @@ pub fn recompute_body_root(block: &Block) -> Block {
     Block::seal(header, block.body().clone())
 }
 
-/// Applies [`edit`], then [`recompute_body_root`].
-pub fn edit_with_body_root(block: &Block, position: usize, transaction: Transaction) -> Block {
-    recompute_body_root(&edit(block, position, transaction))
-}
-
 fn edited(block: &Block, position: usize, transaction: Transaction) -> Body {
     let mut body = block.body().clone();
     if let Some(before) = body.transactions.get_mut(position) {

@@ -32,7 +32,7 @@ impl Header {
     ///
     /// This must be at most 119, or the padding (nine bytes at least) would not fit the second
     /// block of SHA-256 and each attempt would cost one more compression.
-    pub const LEN: usize = 92;
+    pub(crate) const LEN: usize = 92;
 
     /// Returns the bytes that are hashed. All numbers are little-endian.
     ///

@@ -72,7 +72,6 @@ pub struct Client {
     /// The run's rules. A client uses only their engine revision: the version of the behaviour that
     /// the run was made with, so that a saved run replays exactly. Each `rules.has(Change::…)` is
     /// true in a new run.
-    #[doc(hidden)]
     pub rules: Rules,
     /// Randomness for server choice and jitter.
     rng: Rng,
@@ -185,7 +184,6 @@ impl Client {
 
     /// Marks the unanswered requests whose numbers another transfer may have. They are still sent,
     /// but a reply names only the number, so its outcome is not believed.
-    #[doc(hidden)]
     pub fn doubt_requests(&mut self, may_be_taken: impl Fn(&Request) -> bool) {
         for pending in self.pending.values_mut() {
             if may_be_taken(&pending.state.request) {
@@ -226,7 +224,6 @@ impl Client {
 
     /// Handles a reply. If it leaves the outcome of a saved request unknown, asks `look_up` for the
     /// outcome of exactly that transfer in a committed block.
-    #[doc(hidden)]
     pub fn receive_or_look_up(
         &mut self,
         from: ServerId,

@@ -127,7 +127,6 @@ impl MemoryDisk {
 
     /// Makes a write durable at once, ahead of the staged ones. This is equivalent to writing in
     /// order only if none of them has the same key.
-    #[doc(hidden)]
     pub fn apply_one(&mut self, write: &Write) -> Result<(), DiskError> {
         let before = self.size_of_entry(write.key());
         match write {

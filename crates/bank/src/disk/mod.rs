@@ -26,14 +26,12 @@
 //!   recoverable.
 //! - A checksum detects damage and careless edits, not deliberate forgery.
 
-#[doc(hidden)]
 pub mod format;
 pub mod journal;
 pub mod layout;
 #[cfg(target_arch = "wasm32")]
 mod local_storage;
 mod memory;
-#[doc(hidden)]
 pub mod order;
 mod partial;
 pub mod record;
@@ -47,7 +45,6 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The key that is written and removed again to find out whether `localStorage` accepts writes.
-#[doc(hidden)]
 pub const PROBE_KEY: &str = "raftbank/probe";
 
 /// A key-value store that survives a crash.

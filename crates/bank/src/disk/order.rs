@@ -15,10 +15,8 @@ const REQUESTED: &str = "requested";
 /// The state of a repair, as stored on the server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Order {
-    #[doc(hidden)]
     pub step: Step,
     /// The server's role in the membership after the repair, if the repair changes the membership.
-    #[doc(hidden)]
     pub rejoin: Option<Seat>,
 }
 
@@ -84,16 +82,13 @@ impl Step {
 
 impl Order {
     /// The first order of a repair.
-    #[doc(hidden)]
     pub const REQUEST: Self = Self { step: Step::Requested, rejoin: None };
 
     /// The order that stays on a disk that would otherwise be empty when its repair ends. An empty
     /// disk would pass for a new one, whereas a server with an order but no term and vote refuses
     /// to start.
-    #[doc(hidden)]
     pub const ENDED: Self = Self { step: Step::Rejoin, rejoin: None };
 
-    #[doc(hidden)]
     pub fn parse(text: &str) -> Option<Self> {
         let (step, rejoin) = match text.split_once(" as ") {
             Some((step, "voter")) => (step, Some(Seat::Voter)),
@@ -118,7 +113,6 @@ impl Order {
 
     /// Returns the order that remains once the disk is usable: `Rejoin` if the server still has a
     /// role to return to, and otherwise none.
-    #[doc(hidden)]
     pub fn after_start(self) -> Option<Self> {
         self.rejoin.map(|_| Self { step: Step::Rejoin, ..self })
     }

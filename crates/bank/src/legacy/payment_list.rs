@@ -9,9 +9,7 @@ use crate::bank::parse_amount;
 use crate::base::{AccountId, MAX_CLIENTS, quote};
 
 /// The payments of a list.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PaymentList {
     pub payments: Vec<Payment>,
     /// Whether the list numbers its first account 0.
@@ -19,7 +17,6 @@ pub struct PaymentList {
 }
 
 /// Reads the first `count` payments of a text whose line endings are normalized.
-#[doc(hidden)]
 pub fn read(text: &str, count: usize) -> Result<PaymentList, HistoryError> {
     let table = Table::of(text);
     let counts_from_zero = table.rows().take(count).any(|row| {
@@ -38,7 +35,6 @@ pub fn read(text: &str, count: usize) -> Result<PaymentList, HistoryError> {
 }
 
 /// Whether a text appears to be a list of payments. It may still have wrong lines.
-#[doc(hidden)]
 pub fn is_list(text: &str) -> bool {
     Table::of(text).resembles_payments()
 }

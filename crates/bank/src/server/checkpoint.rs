@@ -74,7 +74,6 @@ impl Checkpoint {
     }
 
     /// Converts the checkpoint to a Raft snapshot.
-    #[doc(hidden)]
     pub fn to_snapshot(&self) -> Snapshot {
         let membership = self.membership.clone();
         Snapshot { last: self.position(), membership, data: self.encode().into() }

@@ -110,7 +110,6 @@ impl Server {
     /// Returns whether lost blocks made this server refuse a past vote request, so that the refusal
     /// can be explained. The request came after its last start, when its own log ended at `own` and
     /// the candidate's at `theirs`.
-    #[doc(hidden)]
     pub fn withheld_vote(&self, own: Position, theirs: Position) -> bool {
         self.loss.is_some_and(|(_, end)| own < end)
             && self.vote_threshold.is_none_or(|threshold| theirs < threshold)

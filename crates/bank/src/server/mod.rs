@@ -75,7 +75,6 @@ mod packet;
 mod recovered;
 mod recovery;
 mod rejection;
-#[doc(hidden)]
 pub mod repair;
 mod replication;
 mod requests;
@@ -93,12 +92,9 @@ pub use mining::Mining;
 pub use packet::{Packet, PacketKind};
 pub use recovery::Unreadable;
 pub use setup::{Limits, Setup, Timing, Work};
-#[doc(hidden)]
 pub use signing::mend_stalled_change;
 pub use signing::{CheckpointProof, Keys, MessageProof, excerpt_of_disk};
-#[doc(hidden)]
 pub use storage::image as disk_image;
-#[doc(hidden)]
 pub use used_numbers::UsedNumbers;
 
 use crate::bank::{Ledger, RequestId};
@@ -265,7 +261,6 @@ impl Server {
     }
 
     /// Gives up the requested membership change, if its first block is not in the log yet.
-    #[doc(hidden)]
     pub fn withdraw_membership_change(&mut self, now: Time) {
         // The block that leaves joint consensus completes an earlier change, so it is not
         // cancelled.
@@ -280,7 +275,6 @@ impl Server {
     }
 
     /// Returns the membership that this leader was asked for, until it has proposed the change.
-    #[doc(hidden)]
     pub fn requested_membership(&self) -> Option<&Membership> {
         self.target.as_ref()
     }
@@ -299,7 +293,6 @@ impl Server {
 
     /// Asks this server, if it leads, to transfer leadership to any responsive voter. See
     /// [`Raft::hand_over`].
-    #[doc(hidden)]
     pub fn hand_over(&mut self, now: Time) {
         self.raft.hand_over(now);
         self.drive(now);

@@ -194,7 +194,6 @@ fn change_key() -> String {
 }
 
 impl Unreadable {
-    #[doc(hidden)]
     pub fn missing_state() -> Self {
         unreadable(&state_key(), "it is missing, and this is not the server's first start")
     }
@@ -203,7 +202,6 @@ impl Unreadable {
 impl Server {
     /// Returns the stale keys that a repair left on this server's disk, and that no leader has
     /// overwritten. The disk must have no pending writes.
-    #[doc(hidden)]
     pub fn leftovers<'a>(&self, disk: &'a Image) -> impl Iterator<Item = &'a Arc<str>> {
         let Stored { base, last } = self.stored;
         disk.keys().filter(move |key| match key.parse() {
@@ -216,7 +214,6 @@ impl Server {
 
     /// Removes the order from the disk, which is how a repair ends when a run of an earlier release
     /// (engine revision 2) is replayed.
-    #[doc(hidden)]
     pub fn end_repair(&mut self, now: Time) {
         self.queue_batch(vec![Write::remove(ORDER_KEY)], false);
         self.drive(now);

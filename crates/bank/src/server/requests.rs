@@ -29,7 +29,6 @@ const READ_TIMEOUTS: u64 = 4;
 impl Setup {
     /// Returns the timeout of a balance check. There is none when a run saved by the first release
     /// is replayed.
-    #[doc(hidden)]
     pub fn read_timeout(&self) -> Option<Span> {
         let timeout = self.timing.election_timeout_max.times(READ_TIMEOUTS);
         self.rules.has(Change::ReadTimeout).then_some(timeout)
@@ -212,7 +211,6 @@ impl Server {
 
     /// Returns the outcome of exactly this transfer, if an applied block that the server still has
     /// contains it. A damaged log is not trusted.
-    #[doc(hidden)]
     pub fn look_up(&self, request: &Request) -> Option<Verdict> {
         if self.raft.is_abstaining() {
             return None;

@@ -3,7 +3,6 @@
 /// A prepared run. Its seed is chosen to give a typical outcome with the default
 /// [`Settings`](crate::Settings); other settings may give another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Example {
     /// The name in links and on the command line.
     pub name: &'static str,

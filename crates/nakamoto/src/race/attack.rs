@@ -11,8 +11,8 @@ use crate::record::{Record, RequestRecord};
 use crate::settings::NodeConfig;
 use raftbank_bank::bank::{Ledger, Operation, Outcome, RequestId};
 use raftbank_bank::base::random::CERTAIN;
-use raftbank_bank::base::{AccountId, ClientId, Endpoint, Hash, ServerId, Span, Time};
-use raftbank_bank::chain::{DEFAULT_DIFFICULTY, Header};
+use raftbank_bank::base::{AccountId, ClientId, Endpoint, ServerId, Span, Time};
+use raftbank_bank::chain::DEFAULT_DIFFICULTY;
 use raftbank_bank::channel::{self, DELAY_SHORTEST};
 use raftbank_sim::action::Action;
 
@@ -43,7 +43,6 @@ pub struct Attack {
 
 /// The progress of an [`Attack`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum AttackStage {
     /// The attacker mines on the public chain until it finds a block with its payment to Carol,
     /// which it withholds.
@@ -128,15 +127,6 @@ impl Attack {
     /// Returns Alice's payment to Bob, once she has made it.
     pub fn payment(&self) -> Option<&RequestRecord> {
         self.record().request(request_id(TO_BOB))
-    }
-
-    /// Returns the hash that a server is computing now.
-    ///
-    /// # Panics
-    /// If there is no such server.
-    pub fn current_hash(&self, server: ServerId) -> Hash {
-        let mining = self.network.node(server).mining().expect("all servers mine");
-        Header { nonce: mining.nonce(self.now()), ..*mining.candidate().header() }.hash()
     }
 
     fn step_by(&mut self, limit: Time) -> bool {

@@ -24,7 +24,7 @@ pub struct RaceSettings {
 
 impl RaceSettings {
     /// The allowed shares of the hash rate.
-    pub const SHARES: RangeInclusive<f64> = 0.01..=0.9;
+    pub(crate) const SHARES: RangeInclusive<f64> = 0.01..=0.9;
 
     /// Validates the attacker's share, and the confirmations that the receiver waits for.
     pub fn new(share: f64, confirmations: u32) -> Result<Self, SettingsError> {

@@ -47,7 +47,6 @@ pub const MAX_PAYMENTS: usize = 10_000;
 
 /// The payments of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     pub payments: Vec<Payment>,
     /// Sentences that say who is who, which column is which, and what was skipped.

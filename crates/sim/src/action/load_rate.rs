@@ -15,10 +15,10 @@ impl LoadRate {
     pub const OFF: Self = Self(0);
 
     /// The lowest rate: one request in ten seconds.
-    pub const LOWEST: Self = Self(100);
+    pub(crate) const LOWEST: Self = Self(100);
 
     /// The highest rate.
-    pub const HIGHEST: Self = Self(200_000);
+    pub(crate) const HIGHEST: Self = Self(200_000);
 
     /// Creates a rate from whole requests per second.
     pub const fn per_second(requests: u32) -> Self {

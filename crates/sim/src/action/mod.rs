@@ -8,16 +8,13 @@
 //! possible in its current state.
 
 mod chaos;
-#[doc(hidden)]
 pub mod cursor;
 mod error;
 mod json;
 mod load_rate;
-#[doc(hidden)]
 pub mod parse;
 mod print;
 mod trick;
-#[doc(hidden)]
 pub mod values;
 
 pub use chaos::Chaos;

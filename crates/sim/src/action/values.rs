@@ -49,7 +49,7 @@ pub const A_SPAN: &str = "a time such as 150ms, 0.5s or 2min";
 pub const A_RANGE: &str = "a range of times such as 10ms-30ms";
 
 /// The description of a rate, for error messages.
-pub const A_RATE: &str = "a rate such as 5%, 0.25% or 2500ppm";
+pub(crate) const A_RATE: &str = "a rate such as 5%, 0.25% or 2500ppm";
 
 /// Parses a duration. The unit is required.
 pub fn span(text: &str) -> Option<Span> {
@@ -85,7 +85,7 @@ pub fn factor(text: &str) -> Option<Ppm> {
 }
 
 /// Parses a number with up to three decimals, such as `20` or `0.5`, into thousandths.
-pub fn thousandths(text: &str) -> Option<u32> {
+pub(crate) fn thousandths(text: &str) -> Option<u32> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     if fraction.is_empty() || fraction.len() > 3 {
         return None;

@@ -87,7 +87,6 @@ impl Accountability {
     }
 
     /// Like [`Self::lies`], with the signatures as they were sent.
-    #[doc(hidden)]
     pub fn convictions(&self) -> impl Iterator<Item = (EventId, &Conviction)> {
         self.lies.values().map(|(event, conviction)| (*event, conviction))
     }

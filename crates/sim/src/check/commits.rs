@@ -3,6 +3,7 @@
 //! A server reports a higher commit index before it reports the blocks from the same message. So
 //! its [`CommitReport`] waits until the copy of its log has caught up, and is checked only then.
 
+use super::phantom_reads;
 use super::violations::Moment;
 use super::{Checkers, agreement, money, progress};
 use crate::trace::EventKind;
@@ -44,7 +45,7 @@ impl Checkers {
         self.pending_commit = None;
         self.violations.set_moment(moment);
         self.commit(server, height, is_inherited);
-        self.phantom_reads.check(&mut self.violations, &self.committed, &self.replicas);
+        phantom_reads::check(&mut self.violations, &self.committed, &self.replicas);
     }
 
     /// Checks a server's new commit index, and extends the committed chain if it is the highest

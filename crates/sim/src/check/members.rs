@@ -11,7 +11,6 @@
 use super::Property::ValidChain;
 use super::committed::Committed;
 use super::violations::Violations;
-use crate::trace::EventId;
 use raftbank_bank::base::{Hash, MAX_SERVERS, Map, Membership, ServerId, Set};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::order::Seat;
@@ -39,8 +38,6 @@ pub(super) struct MemberRequests {
     /// Repairs from an earlier run. In runs of engine revision 2 (an older behaviour, kept so that
     /// they replay), their requests have no cause, and so look like an administrator's.
     inherited: Set<ServerId>,
-    /// The event that first committed an unrequested membership.
-    pub first_violation: Option<EventId>,
 }
 
 impl MemberRequests {
@@ -150,9 +147,6 @@ impl MemberRequests {
             return;
         };
         let is_requested = !self.unrequested.contains(&block.hash());
-        if !is_requested {
-            self.first_violation.get_or_insert(violations.event());
-        }
         // Unlike most of Valid Chain, this can be excused by a lie (`true`).
         violations.check_with_excuse(ValidChain, is_requested, true, || {
             let height = block.height();

@@ -105,7 +105,6 @@ use history::Live;
 use lies::Tricks;
 use matching::LogEntries;
 use members::MemberRequests;
-use phantom_reads::PhantomReads;
 use raftbank_bank::bank::{Ledger, Request, Verdict};
 use raftbank_bank::base::{Change, Hash, Index, Map, Membership, Rules, ServerId, Term};
 use raftbank_bank::chain::Block;
@@ -142,7 +141,6 @@ pub struct Checkers {
     answers: Answers,
     /// The linearizability checker.
     live: Live,
-    phantom_reads: PhantomReads,
     /// The accountability check, if signatures are enabled.
     accountability: Option<Accountability>,
     tricks: Tricks,
@@ -174,14 +172,13 @@ impl Checkers {
             members: MemberRequests::default(),
             answers: Answers::default(),
             live: Live::new(opening),
-            phantom_reads: PhantomReads::default(),
             accountability: None,
             tricks: Tricks::default(),
         }
     }
 
     /// Enables the accountability check, if there is a verifier.
-    pub fn with_accountability(self, verifier: Option<Verifier>) -> Self {
+    pub(crate) fn with_accountability(self, verifier: Option<Verifier>) -> Self {
         Self { accountability: verifier.map(Accountability::new), ..self }
     }
 
@@ -221,7 +218,7 @@ impl Checkers {
                 self.observe_fact(*server, fact, event.into());
                 // A commit index that was just reported has not reached the model yet.
                 if self.pending_commit.is_none() {
-                    self.phantom_reads.check(&mut self.violations, &self.committed, &self.replicas);
+                    phantom_reads::check(&mut self.violations, &self.committed, &self.replicas);
                 }
             }
             EventKind::Client(_, event) => self.observe_client(event),
@@ -284,19 +281,6 @@ impl Checkers {
     /// order reaches its limits.
     pub fn is_undecided(&self, property: Property) -> bool {
         property == Property::Linearizability && self.live.is_undecided()
-    }
-
-    /// Returns whether a violation is a change of the membership that nobody requested.
-    pub fn is_unrequested_membership(&self, violation: &Violation) -> bool {
-        violation.property == Property::ValidChain
-            && self.members.first_violation == Some(violation.event)
-    }
-
-    /// Returns whether a violation is a stale balance that no client has asked for.
-    #[doc(hidden)]
-    pub fn is_phantom_read(&self, violation: &Violation) -> bool {
-        violation.property == Property::NoPhantoms
-            && self.phantom_reads.first_violation == Some(violation.event)
     }
 
     /// Describes the first reply or transfer that contradicts the commit order, unless a lie

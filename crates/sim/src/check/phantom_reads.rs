@@ -13,49 +13,36 @@ use super::Property::NoPhantoms;
 use super::committed::Committed;
 use super::replica::{Replica, Role, is_quorum};
 use super::violations::Violations;
-use crate::trace::EventId;
 use raftbank_bank::base::{Map, ServerId};
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct PhantomReads {
-    /// The first event after which a balance check would have been stale.
-    pub first_violation: Option<EventId>,
-}
-
-impl PhantomReads {
-    /// Checks that no leader that could answer a balance check lacks a committed payment.
-    pub(super) fn check(
-        &mut self,
-        violations: &mut Violations,
-        committed: &Committed,
-        replicas: &Map<ServerId, Replica>,
-    ) {
-        let height = committed.height();
-        let is_behind = |replica: &&Replica| replica.leads() && replica.committed < height;
-        for leader in replicas.values().filter(is_behind) {
-            let Replica { id, committed: read_index, log, .. } = leader;
-            // State Machine Safety reports a leader that has committed another chain.
-            let agrees = log.holds(*read_index, committed.prefix(*read_index));
-            if !agrees || !could_confirm_read(leader, replicas) {
-                continue;
-            }
-
-            // This leader could answer. That matters only if a later block has changed some
-            // balance.
-            let Some(answers) = committed.balances_at(*read_index) else { continue };
-            let mut pairs = answers.iter().zip(committed.balances().iter());
-            let stale = pairs.find(|(answer, balance)| answer != balance);
-            if stale.is_some() {
-                self.first_violation.get_or_insert(violations.event());
-            }
-            violations.check(NoPhantoms, stale.is_none(), || {
-                let ((account, old), (_, new)) = stale.expect("only a violation is described");
-                format!(
-                    "a balance check at {id} would return {old} for {account}, as of block \
-                     {read_index}; but block {height} is committed, and leaves {account} with {new}"
-                )
-            });
+/// Checks that no leader that could answer a balance check lacks a committed payment.
+pub(super) fn check(
+    violations: &mut Violations,
+    committed: &Committed,
+    replicas: &Map<ServerId, Replica>,
+) {
+    let height = committed.height();
+    let is_behind = |replica: &&Replica| replica.leads() && replica.committed < height;
+    for leader in replicas.values().filter(is_behind) {
+        let Replica { id, committed: read_index, log, .. } = leader;
+        // State Machine Safety reports a leader that has committed another chain.
+        let agrees = log.holds(*read_index, committed.prefix(*read_index));
+        if !agrees || !could_confirm_read(leader, replicas) {
+            continue;
         }
+
+        // This leader could answer. That matters only if a later block has changed some
+        // balance.
+        let Some(answers) = committed.balances_at(*read_index) else { continue };
+        let mut pairs = answers.iter().zip(committed.balances().iter());
+        let stale = pairs.find(|(answer, balance)| answer != balance);
+        violations.check(NoPhantoms, stale.is_none(), || {
+            let ((account, old), (_, new)) = stale.expect("only a violation is described");
+            format!(
+                "a balance check at {id} would return {old} for {account}, as of block \
+                     {read_index}; but block {height} is committed, and leaves {account} with {new}"
+            )
+        });
     }
 }
 

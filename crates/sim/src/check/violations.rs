@@ -70,11 +70,6 @@ impl Violations {
         self.moment = moment;
     }
 
-    /// Returns the event being checked.
-    pub(super) fn event(&self) -> EventId {
-        self.moment.event
-    }
-
     /// Records one check of an invariant. `describe` is called only for a violation that is kept.
     pub(super) fn check(
         &mut self,

@@ -9,7 +9,6 @@ use raftbank_bank::channel::{Channel, Settings};
 
 /// The state that an action met. A replay records the same.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Circumstances {
     pub members: Membership,
     /// The highest index in any log. A block beyond it was appended after the action.

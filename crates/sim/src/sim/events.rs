@@ -77,14 +77,14 @@ impl World {
     }
 
     /// Returns the time of the next step.
-    pub fn next_due(&mut self) -> Option<Time> {
+    pub(crate) fn next_due(&mut self) -> Option<Time> {
         // An item that fell due while its server was paused happens now.
         let due = self.next_entry().1.map(|next| next.at.max(self.schedule.now));
         due.filter(|_| self.flood().is_none())
     }
 
     /// Returns the server and the writes, if the next step completes a disk sync.
-    pub fn next_sync(&mut self) -> Option<(ServerId, Vec<Write>)> {
+    pub(crate) fn next_sync(&mut self) -> Option<(ServerId, Vec<Write>)> {
         match self.next_entry().1?.due {
             Due::Sync(server, _) => Some((server, self.nodes[&server].writes_being_synced())),
             _ => None,

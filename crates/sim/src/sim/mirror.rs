@@ -33,7 +33,7 @@ impl<D: Disk> Mirror<D> {
     }
 
     /// Takes the error of the last write that the storage rejected, if any.
-    pub fn take_refusal(&mut self) -> Option<DiskError> {
+    pub(crate) fn take_refusal(&mut self) -> Option<DiskError> {
         self.refused.take()
     }
 

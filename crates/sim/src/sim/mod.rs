@@ -57,7 +57,6 @@ mod events;
 mod fault;
 mod flood;
 mod forger;
-#[doc(hidden)]
 pub mod given_logs;
 pub mod history;
 mod liar;
@@ -79,7 +78,6 @@ mod slow_disk;
 mod stamped;
 pub mod swarm;
 mod tamper;
-#[doc(hidden)]
 pub mod view;
 mod world;
 
@@ -94,7 +92,6 @@ pub use lineage::LINEAGE_KEY;
 pub use mirror::Mirror;
 pub use network::Flight;
 pub use node::{Down, Node};
-#[doc(hidden)]
 pub use repair::Fitness;
 pub use repair::RepairStage;
 pub use run::{Replay, Run, RunError};

@@ -136,7 +136,6 @@ impl Node {
     }
 
     /// Whether the server was asked to stop, and is still up.
-    #[doc(hidden)]
     pub fn is_stopping(&self) -> bool {
         self.shutdown.is_some()
     }

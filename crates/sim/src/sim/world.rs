@@ -205,7 +205,6 @@ impl World {
     }
 
     /// Builds the server that would start from this disk now, without starting it.
-    #[doc(hidden)]
     pub fn recover(&self, id: ServerId) -> Result<Server, Unreadable> {
         let node = &self.nodes[&id];
         // Each restart has its own random stream, so it does not repeat the timeouts of the last.
@@ -338,7 +337,7 @@ impl World {
     }
 
     /// Returns a client's saved session record.
-    pub fn client_record(&self, id: ClientId) -> Option<&Arc<str>> {
+    pub(crate) fn client_record(&self, id: ClientId) -> Option<&Arc<str>> {
         self.clients.get(&id).map(|node| &node.record)
     }
 
@@ -373,7 +372,7 @@ impl World {
     }
 
     /// Takes the set of clients whose record has changed since the last call.
-    pub fn take_unsaved(&mut self) -> Set<ClientId> {
+    pub(crate) fn take_unsaved(&mut self) -> Set<ClientId> {
         std::mem::take(&mut self.outbox.unsaved)
     }
 

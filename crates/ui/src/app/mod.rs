@@ -59,7 +59,7 @@ pub fn start() {
 }
 
 #[component]
-pub fn App() -> Html {
+pub(crate) fn App() -> Html {
     let shown = use_state(|| None::<Rc<PageModel>>);
     let runtime = use_mut_ref(|| None::<Runtime>);
     let send = use_callback((), {

@@ -12,7 +12,7 @@ pub(crate) mod hand_in;
 pub(crate) mod inspector;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) mod invariants;
-pub mod learn;
+pub(crate) mod learn;
 pub mod lesson;
 pub(crate) mod narrator;
 pub(crate) mod palette;

@@ -10,7 +10,7 @@ pub(crate) mod settings;
 
 pub(crate) use banks::{BankId, BanksCommand};
 pub(crate) use compare::CompareCommand;
-pub use lesson::LessonCommand;
+pub(crate) use lesson::LessonCommand;
 pub(crate) use server_menu::ServerMenuCommand;
 pub(crate) use settings::SettingsCommand;
 
@@ -34,7 +34,7 @@ use std::rc::Rc;
 
 /// A request from a component, a shortcut or a browser event to the runtime.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Command {
+pub(crate) enum Command {
     /// Applies an action to the simulation, as scripts can.
     Act(Action),
     /// Handles a keyboard shortcut, with the server whose number was pressed, if any.
@@ -186,7 +186,7 @@ impl From<ToolRequest> for Command {
 
 /// A command for *Find a failure*, the random search for a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SearchCommand {
+pub(crate) enum SearchCommand {
     Start,
     /// Cancels the search, or drops its result.
     Close,
@@ -197,7 +197,7 @@ pub enum SearchCommand {
 
 /// The runs that can be shown once a failure was found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SearchTab {
+pub(crate) enum SearchTab {
     Own,
     Failure,
     /// The same actions with all rules on.
@@ -206,7 +206,7 @@ pub enum SearchTab {
 
 /// A command that moves through time or between branches. Acting in the past creates a branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Travel {
+pub(crate) enum Travel {
     To(Time),
     /// Seeks to just before the last event.
     StepBack,
@@ -226,7 +226,7 @@ pub enum Travel {
 
 /// A pointer or keyboard gesture in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum DiagramCommand {
+pub(crate) enum DiagramCommand {
     /// A click outside all servers and clients. `reach` is the hit tolerance.
     Press { at: Point, reach: f64 },
     /// Drags a server to a point.
@@ -267,7 +267,7 @@ impl From<Seek> for Command {
 
 /// A file that the page can offer for download.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Download {
+pub(crate) enum Download {
     /// The run, as a file that can be imported.
     Run,
     ServerLog(ServerId),

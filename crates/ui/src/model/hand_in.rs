@@ -2,7 +2,7 @@
 
 /// The name of a workbook in the store. The default is the one of releases up to 0.8.0.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WorkbookId(String);
+pub(crate) struct WorkbookId(String);
 
 impl WorkbookId {
     pub(crate) fn new(stored: &str) -> Self {
@@ -26,7 +26,7 @@ impl Default for WorkbookId {
 
 /// The question whose work this is, or an answer to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WorkbookCommand {
+pub(crate) enum WorkbookCommand {
     Ask,
     Continue(WorkbookId),
     /// Begins another workbook with this name, which may be empty.
@@ -35,7 +35,7 @@ pub enum WorkbookCommand {
 
 /// The contents of the panel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct HandInForm {
+pub(crate) struct HandInForm {
     /// The student's name, as it is typed.
     pub(crate) name: String,
     /// The name on the workbook.
@@ -70,7 +70,7 @@ pub struct HandInForm {
 
 /// A change in the panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HandInCommand {
+pub(crate) enum HandInCommand {
     Name(String),
     /// The name's field was left. Any other name after that may be another student's.
     NameTyped,
@@ -88,7 +88,7 @@ pub enum HandInCommand {
 
 /// A way to pass the link on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Delivery {
+pub(crate) enum Delivery {
     Copy,
     /// The browser's share dialog.
     Send,

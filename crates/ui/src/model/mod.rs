@@ -1,6 +1,6 @@
 //! State and vocabulary that all features share: commands, the selection and queries about a bank.
 
-pub(crate) mod command;
+pub mod command;
 pub(crate) mod double_press;
 pub mod drafts;
 pub(crate) mod hand_in;
@@ -19,4 +19,4 @@ pub(crate) mod standing;
 pub(crate) mod strip;
 pub(crate) mod tamper;
 pub mod tool;
-pub(crate) mod workspace;
+pub mod workspace;

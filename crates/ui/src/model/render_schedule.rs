@@ -10,7 +10,7 @@
 //! the moment at which playback stops, are therefore always shown consistently.
 
 /// The interval between rounds of refreshing during playback.
-pub const REFRESH_MS: f64 = 100.0;
+pub(crate) const REFRESH_MS: f64 = 100.0;
 
 /// The interval in two cases. In a calm bank, a round changes only the clock. While events come
 /// faster than [`BUSY_EVENTS_PER_MS`], nearly every number and row changes with each round, which is
@@ -22,7 +22,7 @@ const BUSY_EVENTS_PER_MS: f64 = 1.0;
 
 /// A part of the page that is refreshed in a frame of its own, after [`Refresh::Head`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub(crate) enum Part {
     /// The open workspace view at this index.
     View(usize),
     /// The inspector and the blockchain strip.
@@ -42,7 +42,7 @@ impl Part {
 
 /// The parts of the page that one frame refreshes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refresh {
+pub(crate) enum Refresh {
     /// Nothing: the frame only paints the diagram.
     Rest,
     /// Everything except the parts. It starts a round.
@@ -62,7 +62,7 @@ pub(crate) enum Activity {
 
 /// The progress of the current round of refreshing.
 #[derive(Debug, Default)]
-pub struct RenderSchedule {
+pub(crate) struct RenderSchedule {
     /// The start of the last round, in milliseconds on the browser's clock.
     round_started_ms: f64,
     next: Option<Part>,
@@ -82,16 +82,18 @@ impl RenderSchedule {
     }
 
     /// Whether work is waiting for the next frame, even if the simulation is paused.
-    pub fn is_due(&self) -> bool {
+    pub(crate) fn is_due(&self) -> bool {
         self.needs_full_refresh || self.next.is_some()
     }
 
-    /// Returns the work for the frame at time `at`, in milliseconds, and advances the schedule.
-    pub fn take(&mut self, at: f64, is_playing: bool) -> Refresh {
+    /// Takes the work for a frame without events.
+    #[cfg(test)]
+    pub(crate) fn take(&mut self, at: f64, is_playing: bool) -> Refresh {
         self.take_after(Activity::Events(0), at, is_playing)
     }
 
-    /// Like [`Self::take`], at the pace that suits this activity.
+    /// Returns the work for the frame at time `at`, in milliseconds, and advances the schedule at
+    /// the pace that suits this activity.
     pub(crate) fn take_after(&mut self, activity: Activity, at: f64, is_playing: bool) -> Refresh {
         let elapsed = at - self.round_started_ms;
         let is_slow = match activity {

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 /// Returns the state of the moment that is shown. `is_saved` tells whether the browser saves the viewed
 /// branch.
-pub fn state(branches: &Branches, is_saved: bool) -> Value {
+pub(crate) fn state(branches: &Branches, is_saved: bool) -> Value {
     // `viewed` is the branch of the run that the user looks at, and `simulation` its state at the
     // shown moment, which may be in its past.
     let (viewed, simulation) = (branches.viewed(), branches.shown());

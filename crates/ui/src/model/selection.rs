@@ -35,12 +35,12 @@ pub enum Selection {
 }
 
 impl Selection {
-    pub fn link(one: ServerId, other: ServerId) -> Self {
+    pub(crate) fn link(one: ServerId, other: ServerId) -> Self {
         Self::Link(Endpoint::Server(one), Endpoint::Server(other))
     }
 
     /// Swaps the ends of a link. Other selections are unchanged.
-    pub fn reversed(self) -> Self {
+    pub(crate) fn reversed(self) -> Self {
         match self {
             Self::Link(one, other) => Self::Link(other, one),
             other => other,
@@ -60,7 +60,7 @@ impl Selection {
 
 /// A panel that replaces the narration in the sidebar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
+pub(crate) enum Panel {
     /// The Settings overview: servers, delay, difficulty, and links to the next four panels.
     Settings,
     /// The clients, their balances, and spare servers.
@@ -109,7 +109,7 @@ impl Pane {
     }
 
     /// Returns a pane with the same aspect ratio that is laid out at this width, then scaled up.
-    pub fn enlarged(self, width: u32) -> Self {
+    pub(crate) fn enlarged(self, width: u32) -> Self {
         let height = u64::from(self.height) * u64::from(width) / u64::from(self.width.max(1));
         Self { width, height: height as u32, is_far: true }
     }
@@ -162,7 +162,7 @@ impl Emphasis {
 
 /// All user-interface state that view models are built from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct UiState {
+pub(crate) struct UiState {
     pub selection: Option<Selection>,
     pub panel: Option<Panel>,
     /// The client whose payment form is open.

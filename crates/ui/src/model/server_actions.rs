@@ -2,12 +2,13 @@
 //! each offer a part of that list.
 
 use super::queries::actions::remedy;
+use super::queries::can_talk;
 use super::queries::isolation::rejoin;
 use super::queries::membership::with_member;
 use super::queries::regroup::{Destination, move_server};
-use super::queries::{can_talk, leader};
 use super::standing::repair::needs_repair;
 use crate::model::command::Command;
+use crate::model::standing::{Needs, leader};
 use raftbank_bank::base::{ServerId, Span};
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -110,6 +111,7 @@ pub(crate) fn list(
 }
 
 /// Lists a server's actions outside any lesson.
+#[cfg(test)]
 pub(crate) fn unrestricted(world: &World, server: ServerId) -> Vec<ServerAction> {
     list(world, &world.view(), server, &|_| true)
 }
@@ -212,7 +214,11 @@ fn leadership(world: &World, server: &Server) -> Option<(Verb, Action)> {
         let lead = (Verb::TakeLead, hand_to(id));
         let campaign = (Verb::StartElection, Action::Nudge { server: id });
         let is_voter = server.raft().membership().is_voter(id);
-        return if leader(world).is_some() { Some(lead) } else { is_voter.then_some(campaign) };
+        return if leader(world, Needs::Role).is_some() {
+            Some(lead)
+        } else {
+            is_voter.then_some(campaign)
+        };
     }
 
     // A leader hands over to the reachable voter whose log matches its own furthest.
@@ -229,7 +235,7 @@ fn leadership(world: &World, server: &Server) -> Option<(Verb, Action)> {
 
 /// Returns the two changes of membership that suit the server. They need a leader.
 fn membership(world: &World, id: ServerId) -> [Option<(Verb, Action)>; 2] {
-    let Some(leader) = leader(world) else { return [None, None] };
+    let Some(leader) = leader(world, Needs::Role) else { return [None, None] };
     let members = leader.raft().membership();
 
     // Each change has its label, whether the server is then a voter, and whether it is a learner.

@@ -4,7 +4,7 @@ use raftbank_bank::base::Span;
 
 /// A choice on the first panel. *Other* shows the fields for typing a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub(crate) enum Choice {
     Servers(u8),
     Delay {
         min: Span,

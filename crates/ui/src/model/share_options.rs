@@ -6,7 +6,7 @@ use raftbank_sim::sim::run::Stamp;
 
 /// The options for all share formats. Switching the format keeps the others' values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ShareOptions {
+pub(crate) struct ShareOptions {
     pub form: Form,
     /// The run's name, or empty.
     pub name: String,
@@ -38,7 +38,7 @@ pub struct ShareOptions {
 
 /// A new value for one of the [`ShareOptions`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ShareEdit {
+pub(crate) enum ShareEdit {
     Form(Form),
     Name(String),
     Caption(String),
@@ -59,7 +59,7 @@ pub enum ShareEdit {
 
 /// A format in which a run can be shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     Link,
     Embed,
     File,
@@ -69,10 +69,10 @@ pub enum Form {
 }
 
 /// The name of a theme, or `None` to use the recipient's.
-pub type Theme = Option<&'static str>;
+pub(crate) type Theme = Option<&'static str>;
 
 /// A preset size for an exported image.
-pub struct Shape {
+pub(crate) struct Shape {
     pub name: &'static str,
     pub width: u32,
     pub height: u32,
@@ -80,7 +80,7 @@ pub struct Shape {
     pub(crate) laid_out: u32,
 }
 
-pub const SHAPES: [Shape; 3] = [
+pub(crate) const SHAPES: [Shape; 3] = [
     Shape { name: "A slide", width: 1920, height: 1080, laid_out: 914 },
     Shape { name: "A figure for a page", width: 1600, height: 1000, laid_out: 800 },
     Shape { name: "A post", width: 1080, height: 1080, laid_out: 540 },
@@ -92,7 +92,7 @@ impl Default for ShareOptions {
             form: Form::Link,
             name: String::new(),
             caption: String::new(),
-            beside: EmbedParts::Clock,
+            beside: EmbedParts::Timeline,
             width: 720,
             height: 440,
             fills_page: false,
@@ -110,7 +110,7 @@ impl Default for ShareOptions {
 }
 
 impl ShareOptions {
-    pub fn edit(&mut self, edit: ShareEdit) {
+    pub(crate) fn edit(&mut self, edit: ShareEdit) {
         match edit {
             ShareEdit::Form(value) => self.form = value,
             ShareEdit::Name(value) => self.name = value,
@@ -133,7 +133,7 @@ impl ShareOptions {
 
     /// Returns the run with the chosen name and caption, set to open at `from` (`None` is its end).
     /// The rest of its initial view is unchanged.
-    pub fn apply(&self, run: &Run, from: Option<Stamp>) -> Run {
+    pub(crate) fn apply(&self, run: &Run, from: Option<Stamp>) -> Run {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let mut run = run.clone();
         run.name = filled(&self.name);
@@ -143,7 +143,7 @@ impl ShareOptions {
     }
 
     /// Returns the theme of the chosen format.
-    pub fn theme(&self) -> Theme {
+    pub(crate) fn theme(&self) -> Theme {
         match self.form {
             Form::Embed => self.frame_theme,
             Form::Picture => self.picture_theme,

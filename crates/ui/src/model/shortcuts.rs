@@ -8,7 +8,7 @@ use raftbank_bank::base::ServerId;
 
 /// An operation that has a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shortcut {
+pub(crate) enum Shortcut {
     PlayOrPause,
     Step,
     StepBack,
@@ -43,7 +43,7 @@ impl Shortcut {
     /// Whether it is one that presents. The others would take a question off the projector, and a remote
     /// has keys such as `b` and `.` for blanking the screen.
     pub(crate) fn keeps_slide(self) -> bool {
-        use Shortcut::{Back, PlayToNextMark, BackToMark, Faster, PlayOrPause, Slower};
+        use Shortcut::{Back, BackToMark, Faster, PlayOrPause, PlayToNextMark, Slower};
         matches!(self, PlayOrPause | Slower | Faster | PlayToNextMark | BackToMark | Back)
     }
 
@@ -55,7 +55,7 @@ impl Shortcut {
 
 /// A row of the shortcut table.
 #[derive(Clone, Copy, Debug)]
-pub struct KeyBinding {
+pub(crate) struct KeyBinding {
     /// Values of `KeyboardEvent.key`. `1` stands for the digits 1 to 9.
     pub keys: &'static [&'static str],
     pub shortcut: Shortcut,
@@ -64,7 +64,7 @@ pub struct KeyBinding {
 
 /// A titled section of the shortcut table.
 #[derive(Clone, Copy, Debug)]
-pub struct Group {
+pub(crate) struct Group {
     pub name: &'static str,
     pub rows: &'static [KeyBinding],
     /// Whether the group works only in projector mode.
@@ -75,7 +75,7 @@ const fn row(keys: &'static [&'static str], shortcut: Shortcut, about: &'static 
     KeyBinding { keys, shortcut: shortcut, about }
 }
 
-pub const GROUPS: [Group; 4] = [
+pub(crate) const GROUPS: [Group; 4] = [
     Group {
         name: "Time",
         on_projector: false,
@@ -138,7 +138,7 @@ pub(crate) const FOCUS_KEYS: [(&[&str], &str); 4] = [
 
 /// The kind of element that has the focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Focus {
+pub(crate) enum Focus {
     /// No element that handles keys.
     Nothing,
     /// A button or similar control, which handles the space bar itself.
@@ -149,7 +149,7 @@ pub enum Focus {
 
 /// A key press with its modifiers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Press<'a> {
+pub(crate) struct Press<'a> {
     /// The value of `KeyboardEvent.key`.
     pub key: &'a str,
     pub ctrl: bool,
@@ -170,7 +170,7 @@ impl Press<'_> {
 }
 
 /// Returns the shortcut for a key press, with the server if the key is a server's number.
-pub fn find(
+pub(crate) fn find(
     press: Press,
     focus: Focus,
     on_projector: bool,
@@ -197,7 +197,7 @@ pub fn find(
 }
 
 /// Returns the label on a key's cap.
-pub fn label(key: &str) -> &str {
+pub(crate) fn label(key: &str) -> &str {
     match key {
         " " => "Space",
         "1" => "1 … 9",

@@ -5,7 +5,7 @@ use super::workspace::heights::Position;
 use raftbank_bank::base::ServerId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StripState {
+pub(crate) struct StripState {
     /// The width and height that the strip shares with the diagram, in CSS pixels.
     pub(crate) room: (u32, u32),
     pub(crate) position: Position,
@@ -29,7 +29,7 @@ impl StripState {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StripCommand {
+pub(crate) enum StripCommand {
     /// Reports the width and height that the strip shares with the diagram.
     Resize(u32, u32),
     /// Pages to older or newer blocks.

@@ -38,26 +38,26 @@ pub enum Display {
 
 /// The parts that an embed shows besides the diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum EmbedParts {
+pub(crate) enum EmbedParts {
     Nothing,
-    Clock,
+    Timeline,
     /// The timeline and the sidebar.
     #[default]
     Sidebar,
 }
 
 impl EmbedParts {
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Nothing => "nothing",
-            Self::Clock => "clock",
+            Self::Timeline => "clock",
             Self::Sidebar => "story",
         }
     }
 
-    pub fn of(address: &str) -> Self {
+    pub(crate) fn of(address: &str) -> Self {
         let value = parameter(address, "with");
-        let all = [Self::Nothing, Self::Clock];
+        let all = [Self::Nothing, Self::Timeline];
         all.into_iter().find(|one| value == Some(one.word())).unwrap_or_default()
     }
 }
@@ -66,7 +66,7 @@ const VIEW: &str = "view";
 
 impl Display {
     /// Returns the value of `view` in an address, or `None` for the full page.
-    pub fn word(self) -> Option<&'static str> {
+    pub(crate) fn word(self) -> Option<&'static str> {
         match self {
             Self::Page => None,
             Self::Lecture => Some("lecture"),
@@ -74,7 +74,7 @@ impl Display {
         }
     }
 
-    pub fn of(address: &str) -> Self {
+    pub(crate) fn of(address: &str) -> Self {
         let value = parameter(address, VIEW);
         let all = [Self::Lecture, Self::Embed];
         all.into_iter().find(|one| value == one.word()).unwrap_or_default()
@@ -85,7 +85,7 @@ const LESSON: &str = "lesson";
 
 /// The run (as a link code) or lesson (by name) that an address links to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkTarget<'a> {
+pub(crate) enum LinkTarget<'a> {
     Run(&'a str),
     /// The code of a lesson's text, and its engine revision.
     Text(&'a str, Revision),
@@ -93,7 +93,7 @@ pub enum LinkTarget<'a> {
 }
 
 impl<'a> LinkTarget<'a> {
-    pub fn of(address: &'a str) -> Option<Self> {
+    pub(crate) fn of(address: &'a str) -> Option<Self> {
         let revision = parameter(address, link::REVISION).and_then(|number| number.parse().ok());
         let run = parameter(address, link::KEY).map(|code| match revision {
             Some(revision) => Self::Text(code, Revision(revision)),
@@ -114,7 +114,7 @@ impl<'a> LinkTarget<'a> {
 pub const LAB: &str = "lab";
 pub const CHANGE: &str = "change";
 pub const GRADE: &str = "grade";
-pub const HOMEWORK: &str = "homework";
+pub(crate) const HOMEWORK: &str = "homework";
 pub(crate) const COMPARE: &str = "compare";
 pub(crate) const RACE: &str = "race";
 const LEARN: &str = "learn";
@@ -218,7 +218,7 @@ pub fn base(address: &str) -> &str {
 }
 
 /// Builds the address for a run or lesson, if any, in a display mode.
-pub fn write(address: &str, wanted: Option<LinkTarget>, display: Display) -> String {
+pub(crate) fn write(address: &str, wanted: Option<LinkTarget>, display: Display) -> String {
     join(address, wanted.map(LinkTarget::pair).as_deref().into_iter(), display)
 }
 
@@ -266,7 +266,7 @@ mod tests {
         let run = include_str!("../../../../tests/released/3a1f8f4d/payments.link").trim();
         assert_eq!(LinkTarget::of(embed), Some(LinkTarget::Run(run.trim_start_matches("#run="))));
         assert_eq!(Display::of(embed), Display::Embed);
-        assert_eq!(EmbedParts::of(embed), EmbedParts::Clock);
+        assert_eq!(EmbedParts::of(embed), EmbedParts::Timeline);
     }
 
     #[test]

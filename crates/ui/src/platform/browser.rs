@@ -230,7 +230,7 @@ fn storage() -> Option<Storage> {
 }
 
 /// Reads a key of `localStorage`.
-pub fn storage_get(key: &str) -> Option<String> {
+pub(crate) fn storage_get(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
@@ -240,7 +240,7 @@ pub(crate) fn storage_set(key: &str, text: &str) {
 }
 
 /// Like [`storage_set`], and returns whether the value was stored.
-pub fn try_storage_set(key: &str, text: &str) -> bool {
+pub(crate) fn try_storage_set(key: &str, text: &str) -> bool {
     !element_exists(":root[data-read-only]")
         && storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
 }
@@ -268,7 +268,7 @@ pub fn tab_storage_get(key: &str) -> Option<String> {
 }
 
 /// Writes a key of `sessionStorage`, and returns whether that worked.
-pub fn tab_storage_set(key: &str, text: &str) -> bool {
+pub(crate) fn tab_storage_set(key: &str, text: &str) -> bool {
     tab_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
 }
 

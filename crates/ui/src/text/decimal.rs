@@ -19,12 +19,12 @@ pub fn tenths(value: f64) -> Decimal {
     Decimal::of(value * 10.0, 1)
 }
 
-pub fn hundredths(value: f64) -> Decimal {
+pub(crate) fn hundredths(value: f64) -> Decimal {
     Decimal::of(value * 100.0, 2)
 }
 
 /// Formats `number / scale` without trailing zeros. `scale` is a power of ten.
-pub fn decimal(number: u64, scale: u64) -> String {
+pub(crate) fn decimal(number: u64, scale: u64) -> String {
     if number.is_multiple_of(scale) {
         return (number / scale).to_string();
     }
@@ -35,7 +35,7 @@ pub fn decimal(number: u64, scale: u64) -> String {
 
 /// Parses the output of [`decimal`]. Returns `None` for malformed text or too many decimal places,
 /// and saturates on overflow.
-pub fn parse_decimal(text: &str, scale: u64) -> Option<u64> {
+pub(crate) fn parse_decimal(text: &str, scale: u64) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let all_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if whole.is_empty() || !all_digits(whole) || !all_digits(fraction) {
@@ -57,7 +57,7 @@ impl Decimal {
     }
 
     /// Writes the number without allocating.
-    pub fn put(self, text: &mut dyn Write) -> fmt::Result {
+    pub(crate) fn put(self, text: &mut dyn Write) -> fmt::Result {
         // The text is built from its end: the fraction, the whole part, and then the sign.
         let mut written = [0_u8; 24];
         let mut start = written.len();

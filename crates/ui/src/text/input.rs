@@ -6,7 +6,7 @@ use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Action;
 use raftbank_text::sentence;
 
-pub fn seed(text: &str) -> Result<u64, String> {
+pub(crate) fn seed(text: &str) -> Result<u64, String> {
     let text = text.trim();
     match text.parse() {
         Ok(seed) => Ok(seed),
@@ -19,16 +19,16 @@ pub fn seed(text: &str) -> Result<u64, String> {
 ///
 /// An amount above the balance is accepted, because only the ledger knows the balance at the moment
 /// the transfer is applied. See [`warning`].
-pub fn amount(text: &str) -> Result<u64, String> {
+pub(crate) fn amount(text: &str) -> Result<u64, String> {
     parse_amount(text).map_err(|error| sentence(&error.to_string()))
 }
 
-pub fn action(text: &str) -> Result<Action, String> {
+pub(crate) fn action(text: &str) -> Result<Action, String> {
     parse_action(text).map_err(|error| sentence(&error.message))
 }
 
 /// Returns a warning if an amount exceeds the account's apparent balance.
-pub fn warning(client: ClientId, amount: u64, balance: u64) -> Option<String> {
+pub(crate) fn warning(client: ClientId, amount: u64, balance: u64) -> Option<String> {
     (amount > balance).then(|| format!("{client} has only {balance}, so this may be refused."))
 }
 

@@ -8,7 +8,7 @@ use raftbank_text::sentence;
 
 /// Parses two delays, in milliseconds unless they name a unit, and a loss rate in percent. The error
 /// is a sentence for the user.
-pub fn parse_settings(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
+pub(crate) fn parse_settings(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
     let delay = |field: &str, text: &str| {
         Span::parse_in(text, Span::ms(1)).map_err(|_| {
             format!("{field} is a number of milliseconds, or a duration such as 0.5s.")
@@ -26,11 +26,11 @@ pub fn parse_settings(min: &str, max: &str, loss: &str) -> Result<LinkSettings, 
 }
 
 /// Formats a loss rate in percent, without the sign.
-pub fn loss(rate: Ppm) -> String {
+pub(crate) fn loss(rate: Ppm) -> String {
     decimal(rate.into(), 10_000)
 }
 
-pub fn ms(span: Span) -> String {
+pub(crate) fn ms(span: Span) -> String {
     decimal(span.0, 1000)
 }
 

@@ -5,7 +5,7 @@ use raftbank_bank::base::{Index, Membership, ServerId, Time, majority};
 use raftbank_text::{plural, thousands};
 
 /// A no-break space, which keeps a number on the same line as its noun.
-pub const NBSP: char = '\u{a0}';
+pub(crate) const NBSP: char = '\u{a0}';
 
 /// Spells out numbers below ten (zero is "no"), and writes larger ones in digits.
 pub fn number(number: usize) -> String {
@@ -15,7 +15,7 @@ pub fn number(number: usize) -> String {
 }
 
 /// Writes a spelled-out count with its noun: `one payment`, `three payments`, `12 payments`.
-pub fn count_in_words(of: usize, noun: &str) -> String {
+pub(crate) fn count_in_words(of: usize, noun: &str) -> String {
     let ending = plural(of, "", "s");
     format!("{}{}{noun}{ending}", number(of), if of > 9 { NBSP } else { ' ' })
 }
@@ -30,22 +30,22 @@ pub(crate) fn quorum_size(members: &Membership) -> String {
 }
 
 /// Writes `one more copy` or `three more copies`.
-pub fn more_copies(missing: usize) -> String {
+pub(crate) fn more_copies(missing: usize) -> String {
     format!("{} more {}", number(missing), plural(missing, "copy", "copies"))
 }
 
 /// Writes `three of five`.
-pub fn out_of(some: usize, all: usize) -> String {
+pub(crate) fn out_of(some: usize, all: usize) -> String {
     format!("{} of {}", number(some), number(all))
 }
 
 /// Writes `block 8`.
-pub fn block(index: Index) -> String {
+pub(crate) fn block(index: Index) -> String {
     format!("block{NBSP}{index}")
 }
 
 /// Formats a time without trailing zeros: `1.9 s`, `2.418 s`.
-pub fn short_time(time: Time) -> String {
+pub(crate) fn short_time(time: Time) -> String {
     let text = format_time(time);
     let short =
         text.strip_suffix(" s").map(|seconds| seconds.trim_end_matches('0').trim_end_matches('.'));
@@ -78,7 +78,7 @@ pub(crate) fn holders(servers: &[ServerId]) -> String {
 }
 
 /// Formats a file size, such as `1,250 bytes` or `123 KB`.
-pub fn bytes(size: usize) -> String {
+pub(crate) fn bytes(size: usize) -> String {
     match size {
         1 => "1 byte".to_owned(),
         0..10_000 => format!("{} bytes", thousands(size as u64)),

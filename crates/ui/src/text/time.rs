@@ -16,7 +16,7 @@ pub fn format_time(now: Time) -> String {
 }
 
 /// Like [`format_time`], but returns the number and the unit separately.
-pub fn format_time_and_unit(now: Time) -> (String, &'static str) {
+pub(crate) fn format_time_and_unit(now: Time) -> (String, &'static str) {
     let text = format_time(now);
     let unit = ["min", "h"].into_iter().find(|unit| text.ends_with(unit)).unwrap_or("s");
     (text.trim_end_matches(unit).trim_end().to_owned(), unit)
@@ -24,7 +24,7 @@ pub fn format_time_and_unit(now: Time) -> (String, &'static str) {
 
 /// Formats a time to the millisecond, however large it is. A coarser time would not tell events
 /// apart.
-pub fn format_exact(at: Time) -> String {
+pub(crate) fn format_exact(at: Time) -> String {
     let ms = at.0 / 1000;
     if ms < 60_000 {
         return format_time(at);
@@ -33,7 +33,7 @@ pub fn format_exact(at: Time) -> String {
 }
 
 /// Like [`format_exact`], but omits the unit if it is seconds: `2.418`.
-pub fn format_seconds(at: Time) -> String {
+pub(crate) fn format_seconds(at: Time) -> String {
     format_exact(at).trim_end_matches(" s").to_owned()
 }
 

@@ -22,7 +22,7 @@ const STOP_WORDS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "
 pub struct SearchTerms(Vec<Word>);
 
 /// One search term: the stem of a typed word, and its synonyms.
-pub struct Word(Vec<String>);
+pub(crate) struct Word(Vec<String>);
 
 impl SearchTerms {
     pub fn new(typed: &str) -> Self {
@@ -35,7 +35,7 @@ impl SearchTerms {
         }
     }
 
-    pub fn words(&self) -> &[Word] {
+    pub(crate) fn words(&self) -> &[Word] {
         &self.0
     }
 
@@ -59,7 +59,7 @@ impl Word {
         Self([stem.to_owned()].into_iter().chain(others).chain(typeset).collect())
     }
 
-    pub fn find(&self, text: &str) -> Option<Range<usize>> {
+    pub(crate) fn find(&self, text: &str) -> Option<Range<usize>> {
         self.find_in_lowercase(&text.to_ascii_lowercase())
     }
 

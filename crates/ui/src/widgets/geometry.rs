@@ -28,7 +28,7 @@ impl Point {
     }
 
     /// Returns the distance to a line segment, and the nearest point on it.
-    pub fn to_segment(self, one: Self, other: Self) -> (f64, Self) {
+    pub(crate) fn to_segment(self, one: Self, other: Self) -> (f64, Self) {
         let (x, y) = (other.x - one.x, other.y - one.y);
         let square = x * x + y * y;
         let part = if square > 0.0 {
@@ -51,12 +51,12 @@ pub struct Rect {
 }
 
 impl Rect {
-    pub fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
+    pub(crate) fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Self { x, y, width, height }
     }
 
     /// Creates a rectangle that is centred on a point.
-    pub fn around(middle: Point, width: f64, height: f64) -> Self {
+    pub(crate) fn around(middle: Point, width: f64, height: f64) -> Self {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
 
@@ -88,20 +88,20 @@ impl Rect {
             .map(|(x, y)| Point::new(x, y))
     }
 
-    pub fn right(&self) -> f64 {
+    pub(crate) fn right(&self) -> f64 {
         self.x + self.width
     }
 
-    pub fn bottom(&self) -> f64 {
+    pub(crate) fn bottom(&self) -> f64 {
         self.y + self.height
     }
 
-    pub fn middle(&self) -> Point {
+    pub(crate) fn middle(&self) -> Point {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
     /// Whether the two rectangles are less than `gap` apart.
-    pub fn is_near(&self, other: &Self, gap: f64) -> bool {
+    pub(crate) fn is_near(&self, other: &Self, gap: f64) -> bool {
         self.x < other.right() + gap
             && other.x < self.right() + gap
             && self.y < other.bottom() + gap
@@ -109,14 +109,14 @@ impl Rect {
     }
 
     /// Returns the distance to a point, or 0 if the point is inside.
-    pub fn distance(&self, at: Point) -> f64 {
+    pub(crate) fn distance(&self, at: Point) -> f64 {
         let x = (self.x - at.x).max(at.x - self.right()).max(0.0);
         let y = (self.y - at.y).max(at.y - self.bottom()).max(0.0);
         x.hypot(y)
     }
 
     /// Whether this rectangle lies entirely inside `other`.
-    pub fn is_within(&self, other: &Self) -> bool {
+    pub(crate) fn is_within(&self, other: &Self) -> bool {
         self.x >= other.x
             && self.y >= other.y
             && self.right() <= other.right()
@@ -125,7 +125,7 @@ impl Rect {
 }
 
 /// Computes the convex hull (Andrew's monotone chain).
-pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
+pub(crate) fn hull(mut points: Vec<Point>) -> Vec<Point> {
     if points.len() < 2 {
         return points;
     }
@@ -156,7 +156,7 @@ pub(crate) fn cross_product(a: Point, b: Point, c: Point) -> f64 {
 }
 
 /// Whether a point lies inside a convex polygon.
-pub fn is_inside(polygon: &[Point], at: Point) -> bool {
+pub(crate) fn is_inside(polygon: &[Point], at: Point) -> bool {
     polygon.len() > 2 && sides(polygon).all(|(one, other)| cross_product(one, other, at) >= 0.0)
 }
 
@@ -171,12 +171,12 @@ pub(crate) fn encloses(polygon: &[Point], at: Point) -> bool {
 }
 
 /// Returns the edges of a polygon.
-pub fn sides(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> + '_ {
+pub(crate) fn sides(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> + '_ {
     (0..polygon.len()).map(|corner| (polygon[corner], polygon[(corner + 1) % polygon.len()]))
 }
 
 /// Returns the distance from a point to a convex polygon, or 0 if the point is inside.
-pub fn distance(polygon: &[Point], at: Point) -> f64 {
+pub(crate) fn distance(polygon: &[Point], at: Point) -> f64 {
     if is_inside(polygon, at) {
         return 0.0;
     }
@@ -184,7 +184,7 @@ pub fn distance(polygon: &[Point], at: Point) -> f64 {
 }
 
 /// Returns the closest pair of points on two convex polygons, or `None` if they overlap.
-pub fn between(one: &[Point], other: &[Point]) -> Option<(Point, Point)> {
+pub(crate) fn between(one: &[Point], other: &[Point]) -> Option<(Point, Point)> {
     let overlap = one.iter().any(|at| is_inside(other, *at))
         || other.iter().any(|at| is_inside(one, *at))
         || sides(one).any(|(a, b)| sides(other).any(|(c, d)| segments_cross(a, b, c, d)));
@@ -215,7 +215,7 @@ fn segments_cross(a: Point, b: Point, c: Point, d: Point) -> bool {
 }
 
 /// Returns the unit vector for an angle, given as a fraction of a full turn.
-pub fn direction(part: f64) -> Point {
+pub(crate) fn direction(part: f64) -> Point {
     let angle = TAU * part;
     // The browser has these functions already. Rust's own would add to the download.
     #[cfg(target_arch = "wasm32")]

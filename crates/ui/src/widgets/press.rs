@@ -19,7 +19,10 @@ pub fn value_of(event: &Event) -> String {
 }
 
 /// Returns a callback that sends several commands in order on every click.
-pub fn press_all<C: Clone + 'static>(send: &Callback<C>, commands: &[C]) -> Callback<MouseEvent> {
+pub(crate) fn press_all<C: Clone + 'static>(
+    send: &Callback<C>,
+    commands: &[C],
+) -> Callback<MouseEvent> {
     let (send, commands) = (send.clone(), commands.to_vec());
     Callback::from(move |_| commands.iter().for_each(|command| send.emit(command.clone())))
 }

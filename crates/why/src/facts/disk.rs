@@ -180,6 +180,5 @@ fn repairing(id: ServerId, stage: RepairStage) -> String {
             format!("{id} is being repaired: it catches up as a learner before it votes again.")
         }
         RepairStage::Promoting => format!("{id} is repaired, and is becoming a voter again."),
-        _ => format!("{id} is being repaired."),
     }
 }

@@ -13,7 +13,6 @@ use raftbank_sim::trace::{Event, EventId, EventKind, Trace};
 
 /// The election in which a leader won its term.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ElectionWin {
     /// The event in which it became leader.
     pub event: EventId,
@@ -27,7 +26,6 @@ pub struct ElectionWin {
 
 /// The reason why a server started an election or a pre-vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ElectionCause {
     Timeout,
     /// A `nudge` action cut its election timeout short.

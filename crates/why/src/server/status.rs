@@ -15,7 +15,6 @@ use raftbank_view::{ClusterView, Obstacle, ServerView, Status, Tally};
 
 /// The state of one server at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ServerStatus {
     pub id: ServerId,
     pub activity: Activity,
@@ -29,7 +28,6 @@ pub struct ServerStatus {
 
 /// A server's Raft role, refined by how well it can fulfil that role.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Activity {
     Down(Outage),
     /// A leader that can commit, as far as is known. `win` comes from the trace.
@@ -92,7 +90,6 @@ pub enum Activity {
 
 /// The reason why a server is down. A key names the disk record at fault, if that is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Outage {
     Crashed,
     ShutDown,
@@ -108,7 +105,6 @@ pub enum Outage {
 
 /// The true state of the leader that a follower believes in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LeaderLink {
     LeaderDown,
     LeaderSteppedDown,
@@ -127,7 +123,6 @@ pub enum LeaderLink {
 
 /// A condition that keeps a server from taking its normal part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Impairment {
     Paused,
     Repair(RepairStage),
@@ -141,7 +136,6 @@ pub enum Impairment {
 
 /// A server's place in a membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MemberKind {
     /// Also used while the membership is unknown.
     Voter,

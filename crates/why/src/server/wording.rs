@@ -23,7 +23,7 @@ impl ServerStatus {
     }
 
     /// Describes the server's activity, leaving out any impairment.
-    pub fn activity_sentence(&self) -> String {
+    pub(crate) fn activity_sentence(&self) -> String {
         let id = self.id;
         match (&self.activity, self.member) {
             // Its own log still lists it, but a leader sends blocks only to members.
@@ -199,7 +199,6 @@ impl Impairment {
                 "must catch up. It copies the chain as a learner, without a vote."
             }
             Self::Repair(RepairStage::Promoting) => "has caught up, and gets its vote back.",
-            Self::Repair(_) => "is being repaired.",
             Self::ForeignChain => {
                 "has other blocks than it saved. It can't vote until it is repaired."
             }

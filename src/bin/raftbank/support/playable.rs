@@ -40,8 +40,6 @@ pub(crate) enum PlayableError {
     Exercise,
     #[error("it is a student's homework: grade it with 'raftbank grade'")]
     Homework,
-    #[error("this kind of link cannot be played in a terminal")]
-    UnsupportedLink,
     #[error("it is a link to the race, which has no run: use 'raftbank race'")]
     Race,
     #[error("it is a link to a changed Raft, which has no run yet: use 'raftbank change'")]
@@ -157,7 +155,6 @@ fn follow(link: Link, options: LinkOptions) -> Result<Playable, PlayableError> {
         },
         Link::Lab(_) => Err(PlayableError::Exercise),
         Link::Homework(_) => Err(PlayableError::Homework),
-        _ => Err(PlayableError::UnsupportedLink),
     }
 }
 

@@ -16,7 +16,6 @@ use serde::{Deserialize, Serialize};
 /// Something that must hold in every run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Property {
     ElectionSafety,
     LeaderAppendOnly,

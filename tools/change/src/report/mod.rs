@@ -23,7 +23,6 @@ pub const LIMITS: &str = "The model has no timers, reads, snapshots or membershi
 const MAX_DIFFERENCES: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Report {
     pub seed: u64,
     pub searched: Searched,
@@ -32,7 +31,6 @@ pub struct Report {
 
 /// What a search tried before it found a failure or gave up.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Searched {
     /// The number of runs. Many begin with the same steps, and some are equal.
     pub runs: u64,
@@ -46,7 +44,6 @@ pub struct Searched {
 
 /// A run that violates a property. Steps are counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Failure {
     pub property: Property,
     /// A sentence that says what violates the property.
@@ -76,14 +73,12 @@ pub struct Failure {
 
 /// A step, and the cluster after it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Moment {
     pub sentence: String,
     pub servers: Vec<Server>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Server {
     pub name: String,
     pub role: String,
@@ -96,7 +91,6 @@ pub struct Server {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Entry {
     pub term: i32,
     pub command: String,
@@ -107,7 +101,6 @@ pub struct Entry {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Variable {
     pub name: String,
     pub value: String,

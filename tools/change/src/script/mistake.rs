@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 /// The reason why a script can't be run. It says nothing about Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{}{problem} {hint}", line.map(|line| format!("Line {line}: ")).unwrap_or_default())]
-#[non_exhaustive]
 pub struct Mistake {
     /// The line, counted from 1, unless the mistake concerns the whole script.
     pub line: Option<usize>,
@@ -56,7 +55,7 @@ impl HostError {
     }
 
     /// Sets the line, unless the error has one.
-    pub fn or_at(mut self, fallback: Option<usize>) -> Self {
+    pub(crate) fn or_at(mut self, fallback: Option<usize>) -> Self {
         let (Self::Mistake(Mistake { line, .. }) | Self::Crash(Crash { line, .. })) = &mut self;
         *line = line.or(fallback);
         self

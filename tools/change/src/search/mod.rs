@@ -62,7 +62,6 @@ const PLAN: [(u8, Method, u64); 12] = [
 
 /// How far a search has come.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Progress {
     /// The share of the budget that is spent, from 0 to 1.
     pub done: f64,

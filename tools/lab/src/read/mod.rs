@@ -30,7 +30,6 @@ const TEXT_MAX: usize = 30_000;
 
 /// Logs as they were read from a text. Their terms have not been validated.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Table<'a> {
     /// The word of each entry's term, log by log.
     pub rows: Vec<Vec<&'a str>>,
@@ -44,7 +43,6 @@ pub struct Table<'a> {
 
 /// A way to read the numbers of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Notation {
     /// Every number is a term.
     Terms,
@@ -94,7 +92,6 @@ impl Notation {
 
 /// One of the two readings of an ambiguous text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     /// The notation to pass to [`Table::read`] for this reading.
     pub notation: Notation,
@@ -102,7 +99,6 @@ pub struct Reading {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ReadError {
     #[error("this can be read in two ways: {}, or {}", .0[0].description, .0[1].description)]
     Ambiguous(Box<[Reading; 2]>),

@@ -29,7 +29,7 @@ pub fn entry(entry: Position) -> String {
     entry_in(&Layout::default(), entry)
 }
 
-pub fn entry_in(layout: &Layout, entry: Position) -> String {
+pub(crate) fn entry_in(layout: &Layout, entry: Position) -> String {
     format!("t{} at index {}", entry.term, layout.index(entry.index))
 }
 

@@ -19,7 +19,6 @@ const EXCERPT_CHARS: usize = 120;
 
 /// A failure that `go test` or a course's tester reports in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TesterFinding {
     pub kind: TesterFindingKind,
     /// The test's position in [`Log::tests`].
@@ -38,7 +37,6 @@ pub struct TesterFinding {
 
 /// The category of a [`TesterFinding`], in the order in which findings are reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TesterFindingKind {
     /// A panic, or a fatal error of Go's runtime.
     Panic,

@@ -45,7 +45,6 @@ use summary::Headline;
 
 /// The diagnosis of one run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Diagnosis {
     pub health: Health,
     /// A few short sentences: the state at the end, and its main cause. For a production log, the
@@ -76,7 +75,6 @@ pub struct Diagnosis {
 
 /// The state in which a run ends, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Health {
     /// The log does not show the state.
     Unknown,
@@ -92,7 +90,6 @@ pub enum Health {
 
 /// A time interval with one leader, or with none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Period {
     /// The leader and its term.
     pub leader: Option<(Server, u32)>,
@@ -104,7 +101,6 @@ pub struct Period {
 
 /// A sentence about the run, with the events that support it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Statement {
     pub text: String,
     /// A few positions in [`Log::events`](crate::Log::events), the main evidence first.
@@ -113,7 +109,6 @@ pub struct Statement {
 
 /// One cause of a run's failures, with its evidence and advice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Cause {
     pub kind: CauseKind,
     /// The facts that the log shows.
@@ -126,7 +121,6 @@ pub struct Cause {
 
 /// The category of a [`Cause`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum CauseKind {
     Unanswered,
     VotesRefused,

@@ -24,7 +24,6 @@ const KINDS_MAX: usize = 100;
 
 /// The lines of one kind of error that no diagnosis explains. They differ at most in their numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct UnexplainedError {
     /// The message of the first such line, shortened and without control characters.
     pub text: String,

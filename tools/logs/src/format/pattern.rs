@@ -44,7 +44,6 @@ pub struct Pattern {
 
 /// The reason why a text is not a valid [`Pattern`].
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum PatternError {
     #[error("begin with a kind and '=', as in \"LEAD=node {{server}} won term {{term}}\"")]
     NoKind,

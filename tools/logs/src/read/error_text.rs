@@ -120,7 +120,7 @@ const DELAY_INTRODUCTIONS: [&str; 5] =
 impl Log {
     /// Returns the error that the line of the event at this position gives; for a fatal line, with
     /// its message. The text is shortened, and has no control characters.
-    pub fn error_text(&self, event: usize) -> Option<String> {
+    pub(crate) fn error_text(&self, event: usize) -> Option<String> {
         let is_fatal = self.contexts[event].detail == Some(Detail::Panic);
         let mut text = None;
         let whole = self.plain_line(self.events[event].line)?;

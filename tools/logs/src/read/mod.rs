@@ -37,7 +37,7 @@ pub(crate) use unread::is_summary;
 pub use zone::TimeZone;
 
 use crate::assemble;
-use crate::format::{Mappings, Words};
+use crate::format::Mappings;
 use crate::log::{Log, Unusable};
 use parser::Parser;
 use raftbank_input::Decoder;
@@ -97,8 +97,12 @@ impl Reader {
 
     /// Creates a reader with custom keywords, each mapped to one of [`KINDS`](super::KINDS):
     /// `("RequestVote", "VOTE")`.
-    pub fn with_words(words: &[(&str, &str)]) -> Self {
-        Self::with_mappings(Mappings { words: Words::new(words), patterns: Vec::new() })
+    #[cfg(test)]
+    pub(crate) fn with_words(words: &[(&str, &str)]) -> Self {
+        Self::with_mappings(Mappings {
+            words: crate::format::Words::new(words),
+            patterns: Vec::new(),
+        })
     }
 
     fn with_mappings(mappings: Mappings) -> Self {

@@ -60,7 +60,7 @@ impl Timestamp {
     }
 
     /// Whether this is a time of day, rather than the time since an arbitrary start.
-    pub fn is_wall_clock(self) -> bool {
+    pub(crate) fn is_wall_clock(self) -> bool {
         !matches!(self.clock, Clock::Elapsed | Clock::Unitless)
     }
 

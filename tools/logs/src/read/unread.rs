@@ -49,7 +49,6 @@ const SERVER_WORDS: [&str; 14] = [
 
 /// A group of unread lines that differ only in their numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Shape {
     /// A [`Pattern`](crate::Pattern) without its kind, in which each number is a placeholder.
     pub template: String,

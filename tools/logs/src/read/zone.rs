@@ -6,7 +6,6 @@ use std::fmt;
 
 /// The time zone of a log's times. Those that state a zone are shown in UTC, others as printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TimeZone {
     Utc,
     /// The log's times are this many seconds ahead of UTC.

@@ -37,7 +37,6 @@ pub struct Replay {
 
 /// The state of the cluster at one point of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Moment {
     pub view: ClusterView,
     /// One element for each of the view's servers.
@@ -47,7 +46,6 @@ pub struct Moment {
 /// Facts about a server that a [`ClusterView`] cannot hold. Events are positions in
 /// [`Log::events`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ServerFacts {
     /// The server's latest event so far.
     pub latest: Option<usize>,

@@ -16,7 +16,7 @@ mod tests;
 pub(crate) use cells::{Cell, Cells};
 pub(crate) use edit::{Caret, Edit, InputKind, Key};
 pub(crate) use quiz::{Choice, Explanation, Quiz, Step};
-pub(crate) use raftbank_lab::Question;
+use raftbank_lab::Question;
 
 use raftbank_bank::base::{ServerId, Term};
 use raftbank_input::Fragment;

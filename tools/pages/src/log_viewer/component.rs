@@ -37,13 +37,13 @@ const NOT_STORED: &str =
 const SEARCH_CHUNK_LINES: u32 = 50_000;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub(crate) struct Props {
     pub send: Callback<ToolRequest>,
 }
 
 /// The log viewer page.
 #[derive(Default)]
-pub struct LogViewer {
+pub(crate) struct LogViewer {
     /// The open files and the user's patterns. The patterns survive closing, for the program's next
     /// log.
     input: Input,
@@ -83,7 +83,7 @@ enum Reason {
     Reworded,
 }
 
-pub enum Message {
+pub(crate) enum Message {
     Initial(Initial),
     /// Opens the file picker, to add to the open files or to replace them.
     Pick {

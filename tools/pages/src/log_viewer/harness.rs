@@ -4,10 +4,10 @@
 use super::LoadedLog;
 use raftbank_bank::base::Time;
 use raftbank_logs::{Detail, EventKind, Log, Server};
-use raftbank_ui::features::workspace::axis::Window;
-use raftbank_ui::features::workspace::axis::drawing::Target;
 use raftbank_ui::features::workspace::faults::{Fault, FaultKind, Faults};
-use raftbank_ui::features::workspace::spacetime::{Diagram, Kind, Lane, Mark, MarkKind, Message};
+use raftbank_ui::features::workspace::spacetime::{Diagram, Lane, Mark, MarkKind, Message};
+use raftbank_ui::model::workspace::MessageKind as Kind;
+use raftbank_ui::model::workspace::axis::{Target, Window};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -121,7 +121,7 @@ impl Harness {
 }
 
 impl LoadedLog {
-    pub fn has_clients(&self) -> bool {
+    pub(crate) fn has_clients(&self) -> bool {
         !self.harness.exchanges.is_empty()
     }
 

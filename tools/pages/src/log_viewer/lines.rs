@@ -7,11 +7,11 @@ use raftbank_ui::text::word_search::SearchTerms;
 use std::collections::BTreeSet;
 
 /// Maximum number of matching lines shown.
-pub const SHOWN_MAX: usize = 200;
+pub(crate) const SHOWN_MAX: usize = 200;
 
 /// An incremental search through the log's lines.
 #[derive(Default)]
-pub struct Search {
+pub(crate) struct Search {
     pub text: String,
     /// The number of lines that have been searched.
     seen: u32,
@@ -21,16 +21,16 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(text: String) -> Self {
+    pub(crate) fn new(text: String) -> Self {
         Self { text, ..Self::default() }
     }
 
-    pub fn is_on(&self) -> bool {
+    pub(crate) fn is_on(&self) -> bool {
         !self.text.trim().is_empty()
     }
 
     /// Searches up to `lines` more lines. Returns true when the search is complete.
-    pub fn advance(&mut self, log: &Log, lines: u32) -> bool {
+    pub(crate) fn advance(&mut self, log: &Log, lines: u32) -> bool {
         let (wanted, last) = (SearchTerms::new(&self.text), log.line_count() as u32);
         let until = if self.is_on() { self.seen.saturating_add(lines).min(last) } else { 0 };
         for line in self.seen + 1..=until {
@@ -50,7 +50,7 @@ impl Search {
 const CONTEXT_LINES: u32 = 40;
 
 /// A row of the text view.
-pub struct Row {
+pub(crate) struct Row {
     pub line: u32,
     /// The timestamp, if `text` is only the line's message. Otherwise empty.
     pub time: String,
@@ -64,7 +64,7 @@ pub struct Row {
 
 impl LoadedLog {
     /// Selects the next match, wrapping around after the last.
-    pub fn next_found(&mut self) {
+    pub(crate) fn next_found(&mut self) {
         let (found, at) = (&self.search.found, self.line.unwrap_or_default());
         let next = found.iter().find(|line| **line > at).or(found.first()).copied();
         next.into_iter().for_each(|line| self.choose(line));
@@ -72,7 +72,7 @@ impl LoadedLog {
 
     /// Returns the rows to show: the matches of a search, or else the events or all the lines
     /// around the current one.
-    pub fn rows(&self) -> Vec<Row> {
+    pub(crate) fn rows(&self) -> Vec<Row> {
         let (log, current) = (self.log(), self.current_line());
 
         // Choose the lines. A key line is one that was parsed as an event. It comes with that

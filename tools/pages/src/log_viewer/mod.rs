@@ -18,26 +18,26 @@ mod spacetime;
 mod tests;
 mod timeline;
 
-pub use lines::{Row, SHOWN_MAX, Search};
+pub(crate) use lines::{Row, SHOWN_MAX, Search};
 
 use harness::Harness;
 use raftbank_bank::base::{Span, Time};
 use raftbank_logs::{
     Analysis, Finding, Log, Moment, Replay, Run, Server, ServerState, TestFailure,
 };
-use raftbank_ui::features::timeline::{Label, Seek, Track};
-use raftbank_ui::features::workspace::axis::drawing::Target;
-use raftbank_ui::features::workspace::axis::{Axis, AxisCommand, TimeBounds, View};
-use raftbank_ui::features::workspace::spacetime::Kind;
+use raftbank_ui::features::timeline::{Label, Track};
+use raftbank_ui::model::command::Seek;
+use raftbank_ui::model::workspace::MessageKind as Kind;
+use raftbank_ui::model::workspace::axis::{Axis, AxisCommand, Target, TimeBounds, View};
 use raftbank_view::Status;
 use sidebar::{Focus, Sidebar};
 use std::rc::Rc;
 
 /// A sample log of a Raft implementation that does not persist its votes.
-pub const EXAMPLE: &str = include_str!("../../../../docs/log-samples/example.log");
+pub(crate) const EXAMPLE: &str = include_str!("../../../../docs/log-samples/example.log");
 
 /// Snippets that print log lines in Raftbank's format, as pairs of language and source code.
-pub const PRINT_SNIPPETS: [(&str, &str); 4] = [
+pub(crate) const PRINT_SNIPPETS: [(&str, &str); 4] = [
     ("Go", include_str!("../../../../docs/log-samples/say.go")),
     ("Rust", include_str!("../../../../docs/log-samples/say.rs")),
     ("Java", include_str!("../../../../docs/log-samples/Say.java")),
@@ -45,7 +45,7 @@ pub const PRINT_SNIPPETS: [(&str, &str); 4] = [
 ];
 
 /// Sample lines with their meanings, shown while no log is open.
-pub const SAMPLE_LINES: [(&str, &str); 8] = [
+pub(crate) const SAMPLE_LINES: [(&str, &str); 8] = [
     ("000412 VOTE S1 -> S2 term=4", "S1 asks S2 for its vote"),
     ("000424 GRANT S2 -> S1 term=4", "S2 grants it"),
     ("000425 LEAD S1 term=4", "S1 becomes leader"),
@@ -66,7 +66,7 @@ const DEFAULT_EVENTS_MAX: usize = 2_000;
 const PROOF_PART: f64 = 0.6;
 
 /// An analysed log, with the run, time, line and violation that the user is viewing.
-pub struct LoadedLog {
+pub(crate) struct LoadedLog {
     pub analysis: Rc<Analysis>,
     pub sidebar: Rc<Sidebar>,
     /// Whether each kind of message is hidden, in the order of [`Kind::ALL`].
@@ -103,7 +103,7 @@ pub struct LoadedLog {
 impl LoadedLog {
     /// Opens the most relevant run at its first violation, or else at its end. Returns `None` if
     /// the log has no events.
-    pub fn new(analysis: Rc<Analysis>) -> Option<Self> {
+    pub(crate) fn new(analysis: Rc<Analysis>) -> Option<Self> {
         let (run, log) = (analysis.main_run()?, &analysis.report.log);
         let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
         by_line.sort_by_key(|index| log.events[*index as usize].line);
@@ -138,7 +138,7 @@ impl LoadedLog {
         Some(own)
     }
 
-    pub fn log(&self) -> &Log {
+    pub(crate) fn log(&self) -> &Log {
         &self.analysis.report.log
     }
 
@@ -166,7 +166,7 @@ impl LoadedLog {
     }
 
     /// Returns the cluster's state at the current event, with short server names.
-    pub fn moment(&self) -> Moment {
+    pub(crate) fn moment(&self) -> Moment {
         let mut moment = self.replay.moment(self.log(), self.at + 1, self.now.0);
         let servers = moment.view.servers.iter_mut().zip(&self.labels);
         servers.for_each(|(server, label)| server.name.clone_from(label));
@@ -198,7 +198,7 @@ impl LoadedLog {
         is_production && interval.state == ServerState::Down && has_begun && !has_ended
     }
 
-    pub fn finding(&self) -> Option<&Finding> {
+    pub(crate) fn finding(&self) -> Option<&Finding> {
         self.analysis.report.findings.get(self.finding?)
     }
 
@@ -230,7 +230,7 @@ impl LoadedLog {
     }
 
     /// Shows the next violation, wrapping around after the last.
-    pub fn next_finding(&mut self) {
+    pub(crate) fn next_finding(&mut self) {
         let next = self.finding.map_or(0, |index| index + 1);
         if let Some(index) = next.checked_rem(self.finding_runs.len()) {
             self.show_finding(index);
@@ -291,7 +291,7 @@ impl LoadedLog {
     }
 
     /// Selects a line, after a click in the text or the diagram.
-    pub fn choose(&mut self, line: u32) {
+    pub(crate) fn choose(&mut self, line: u32) {
         self.go_to(self.event_of(line));
         self.line = Some(line);
     }
@@ -318,7 +318,7 @@ impl LoadedLog {
         self.line.unwrap_or(self.log().events[self.at].line)
     }
 
-    pub fn on_axis(&mut self, command: AxisCommand) {
+    pub(crate) fn on_axis(&mut self, command: AxisCommand) {
         let target = match command {
             AxisCommand::Show(view) => return self.view = view,
             AxisCommand::Press(target) => target,
@@ -333,7 +333,7 @@ impl LoadedLog {
         self.view = View::Fixed { window, at: self.now };
     }
 
-    pub fn axis(&self) -> Axis {
+    pub(crate) fn axis(&self) -> Axis {
         let (begin, end) = self.span();
         // Every moment of a log counts as past, because the events after it are known.
         let horizon = TimeBounds { begin, end, moment: self.now, past: true };

@@ -7,11 +7,11 @@
 use super::{LoadedLog, cite};
 use raftbank_bank::base::{Span, Time};
 use raftbank_logs::{self as logs, Content, Event, EventKind, Point, Role, Stretch};
-use raftbank_ui::features::workspace::axis::Window;
-use raftbank_ui::features::workspace::axis::drawing::Target;
-use raftbank_ui::features::workspace::spacetime::{
-    self, Diagram, Kind, Lane, Mark, MarkKind, Message, RoleSpan,
-};
+use raftbank_sim::sim::history;
+use raftbank_ui::features::workspace::faults::RoleSpan;
+use raftbank_ui::features::workspace::spacetime::{self, Diagram, Lane, Mark, MarkKind, Message};
+use raftbank_ui::model::workspace::MessageKind as Kind;
+use raftbank_ui::model::workspace::axis::{Target, Window};
 use std::rc::Rc;
 
 /// Maximum number of messages in the visible range. Above it, only selected ones are shown.
@@ -78,7 +78,7 @@ impl Timing {
 }
 
 impl LoadedLog {
-    pub fn diagram(&self) -> Diagram {
+    pub(crate) fn diagram(&self) -> Diagram {
         let axis = self.axis();
         let (messages, is_crowded) = self.messages(&axis.window);
         let mut diagram = Diagram {
@@ -205,10 +205,10 @@ fn time(point: Point) -> Time {
 fn role_span(stretch: &Stretch, to: Time) -> Option<RoleSpan> {
     let role = match stretch.role {
         Role::Unknown => return None,
-        Role::Follower => spacetime::Role::Follower,
-        Role::Down => spacetime::Role::Down,
-        Role::Candidate => spacetime::Role::Candidate,
-        Role::Leader => spacetime::Role::Leader,
+        Role::Follower => history::Role::Follower,
+        Role::Down => history::Role::Down,
+        Role::Candidate => history::Role::Candidate,
+        Role::Leader => history::Role::Leader,
     };
     Some(RoleSpan { role, term: stretch.term.into(), from: time(stretch.from), to })
 }

@@ -8,9 +8,10 @@ use super::{LoadedLog, cite};
 use raftbank_bank::base::{Span, Time};
 use raftbank_logs::{self as logs, Finding, Property, Role, Server};
 use raftbank_ui::features::timeline::{
-    Label, LeaderSpan, SPEED_DEFAULT, Seek, Track, TrackMarker, in_rows, nearest_speed,
+    Label, LeaderSpan, SPEED_DEFAULT, Track, TrackMarker, in_rows, nearest_speed,
 };
-use raftbank_ui::features::workspace::axis::View;
+use raftbank_ui::model::command::Seek;
+use raftbank_ui::model::workspace::axis::View;
 use std::rc::Rc;
 
 /// Number of leader bars above which short ones are merged.
@@ -32,13 +33,13 @@ const PLAYBACK_MS: u64 = 60_000;
 
 impl LoadedLog {
     /// Returns the timeline with its playhead at the current time.
-    pub fn timeline(&self) -> Track {
+    pub(crate) fn timeline(&self) -> Track {
         let text = format!("{} of {}", self.printed(self.now), self.printed(self.timeline.scale));
         Track { head: self.part(self.now.0), text, ..self.timeline.clone() }
     }
 
     /// Returns the current time as the latest line's server printed it, and its unit or time zone.
-    pub fn clock(&self) -> (String, String) {
+    pub(crate) fn clock(&self) -> (String, String) {
         let text = cite::time_after(self.log(), self.at, self.now);
         let is_utc =
             cite::timestamp(self.log(), self.at, self.now).is_some_and(|time| time.is_utc());
@@ -47,7 +48,7 @@ impl LoadedLog {
     }
 
     /// Returns the index of the playback speed that suits the run's length.
-    pub fn speed(&self) -> usize {
+    pub(crate) fn speed(&self) -> usize {
         nearest_speed(self.timeline.scale.since(self.timeline.begin).0 / PLAYBACK_MS)
             .max(SPEED_DEFAULT)
     }
@@ -76,7 +77,7 @@ impl LoadedLog {
     }
 
     /// Moves to a time, to an adjacent event, or to an adjacent violation.
-    pub fn seek(&mut self, seek: Seek) {
+    pub(crate) fn seek(&mut self, seek: Seek) {
         let events = self.run().events.clone();
         let position = match seek {
             Seek::To(time) => {
@@ -99,7 +100,7 @@ impl LoadedLog {
     }
 
     /// Rewinds to the start if playback has reached the end.
-    pub fn rewind_at_end(&mut self) {
+    pub(crate) fn rewind_at_end(&mut self) {
         if self.at + 1 == self.run().events.end {
             self.seek(Seek::To(self.timeline.begin));
         }
@@ -107,7 +108,7 @@ impl LoadedLog {
 
     /// Advances playback by `span`, with the text and the diagram following. Returns false at the
     /// end.
-    pub fn play(&mut self, span: Span) -> bool {
+    pub(crate) fn play(&mut self, span: Span) -> bool {
         self.view = View::Latest(self.axis().window.span());
         self.now = Time(self.now.0.saturating_add(span.0)).min(self.timeline.scale);
         self.at = self.event_at(self.now);

@@ -47,7 +47,6 @@ pub(crate) enum Ending {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Report {
     pub failure: Option<Failure>,
     /// The reason why the run has no verdict, as a clause.
@@ -84,7 +83,6 @@ pub struct Report {
 
 /// The main source of the evidence for Raft's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Coverage {
     /// The tester derives Raft's events from the messages between the nodes.
     Inferred,
@@ -95,7 +93,6 @@ pub enum Coverage {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Failure {
     pub property: Property,
     /// One sentence, and sometimes more with the cause.
@@ -112,7 +109,6 @@ pub struct Failure {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Property {
     Linearizable,
     Raft(logs::Property),

@@ -40,7 +40,6 @@ pub const RECORDER: &str = include_str!("../../go/recorder/recorder.go");
 
 /// The result of checking one recording.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Check {
     /// The first violation.
     pub violation: Option<Statement>,
@@ -52,7 +51,6 @@ pub struct Check {
 
 /// A fact about a run, with the RPCs that show it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Statement {
     /// The name of the invariant or of the kind of observation, for JSON output.
     pub name: &'static str,
@@ -66,7 +64,6 @@ pub struct Statement {
 
 /// Counts of what happened in one or more recordings.
 #[derive(Clone, Copy, Debug, Default, serde::Serialize)]
-#[non_exhaustive]
 pub struct Activity {
     pub rpcs: usize,
     pub lost_rpcs: usize,

@@ -29,7 +29,6 @@ const MAX_SERVERS: u8 = 32;
 const MAX_ENTRIES: usize = 20_000_000;
 
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum RecordingError {
     #[error("line {0} of the recording is damaged")]
     Damaged(usize),

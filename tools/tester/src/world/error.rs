@@ -4,7 +4,6 @@ use crate::protocol::{Node, ProtocolError};
 
 /// The program cannot be tested. This is no verdict on its Raft.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum RunError {
     #[error(transparent)]
     Protocol(#[from] ProtocolError),
@@ -33,7 +32,6 @@ pub enum RunError {
 
 /// A process that ended or went silent.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct NodeFailure {
     pub node: Node,
     /// How it ended, as in `exit status: 1`. `None` if it still runs.

@@ -83,7 +83,6 @@ struct NodeState {
 
 /// A line for a node, with its line feed.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Input {
     pub node: Node,
     pub line: Rc<str>,

@@ -55,7 +55,6 @@ impl Certificates {
 impl Server {
     /// Returns whether the certificate in this server's excerpt proves its commit index, or none is
     /// needed. The signatures are not checked again.
-    #[doc(hidden)]
     pub fn proves_commit(&self) -> bool {
         let Some(signing) = &self.signing else { return true };
         let commit = self.raft.commit();

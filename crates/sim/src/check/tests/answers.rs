@@ -166,8 +166,6 @@ fn an_unrequested_transfer_violates_valid_chain() {
     trace.appends(1, &[&first]).commits(1, 1);
     let message = trace.assert_violates(&[ValidChain]);
     assert!(message.ends_with("was never requested"), "{message}");
-    let found = trace.checkers.violations().next().unwrap();
-    assert!(!trace.checkers.is_unrequested_membership(found));
     // A block recovered from a disk was requested in an earlier run.
     let mut trace = TestTrace::new();
     trace.recovers(1, 0, &[&first]).commits(1, 1);

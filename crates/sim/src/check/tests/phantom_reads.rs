@@ -23,7 +23,6 @@ fn a_follower_that_commits_before_its_leader_makes_a_balance_stale() {
         "a balance check at S1 would return 100 for Alice, as of block 1; but block 2 is \
          committed, and leaves Alice with 90"
     );
-    assert!(trace.checkers.violations().all(|found| trace.checkers.is_phantom_read(found)));
     let (mut trace, _) = with_second_block(&[paid(1, 1, 2, 10)]);
     trace.commits(1, 2).commits(2, 2).assert_clean();
 }

@@ -33,7 +33,7 @@ pub struct Pace {
 
 impl Pace {
     /// The spacing that the page uses.
-    pub const USUAL: Self = Self { between: TURNS_BETWEEN, lead_in: LEAD_IN };
+    pub(crate) const USUAL: Self = Self { between: TURNS_BETWEEN, lead_in: LEAD_IN };
 }
 
 /// A copy of a simulation's world, checkers and metrics. Of the run's actions it keeps only the

@@ -87,7 +87,7 @@ impl Marks {
     }
 
     /// Adds a mark for each new finding of the checkers. `now` is the time of this turn.
-    pub fn observe_findings(&mut self, turn: u64, now: Time, checkers: &Checkers) {
+    pub(crate) fn observe_findings(&mut self, turn: u64, now: Time, checkers: &Checkers) {
         let lies = || checkers.accountability().into_iter().flat_map(Accountability::lies);
         if checkers.violations().count() + lies().count() == self.findings {
             return;

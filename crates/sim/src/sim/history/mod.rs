@@ -95,7 +95,7 @@ impl History {
     ///
     /// # Panics
     /// If the simulation has already made a turn.
-    pub fn paced(tip: Simulation, pace: Pace) -> Self {
+    pub(crate) fn paced(tip: Simulation, pace: Pace) -> Self {
         let checkpoints = Checkpoints::new(&tip, pace);
         let mut history = Self {
             tip,
@@ -116,7 +116,7 @@ impl History {
     }
 
     /// Like [`History::replay`], with this checkpoint spacing.
-    pub fn replay_paced(run: Run, pace: Pace) -> Result<HistoryReplay, RunError> {
+    pub(crate) fn replay_paced(run: Run, pace: Pace) -> Result<HistoryReplay, RunError> {
         let run = run.migrated();
         let history = Self::paced(run.begin()?, pace);
         Ok(HistoryReplay { history, run })

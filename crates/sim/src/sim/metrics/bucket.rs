@@ -54,13 +54,13 @@ pub struct FaultFlags(pub u8);
 
 impl FaultFlags {
     /// A server is down.
-    pub const DOWN: Self = Self(1);
+    pub(crate) const DOWN: Self = Self(1);
     /// A server is paused.
-    pub const PAUSED: Self = Self(2);
+    pub(crate) const PAUSED: Self = Self(2);
     /// The network is partitioned, or a link is cut.
     pub const CUT: Self = Self(4);
     /// The network's settings differ from the initial ones, or a link has its own.
-    pub const SLOW: Self = Self(8);
+    pub(crate) const SLOW: Self = Self(8);
 
     pub fn has(self, flag: Self) -> bool {
         self.0 & flag.0 != 0
@@ -89,7 +89,7 @@ impl Sort {
         [Self::Client, Self::Block, Self::Heartbeat, Self::Reply, Self::Vote, Self::Other];
 
     /// Returns the category of a packet kind.
-    pub fn from_packet(kind: PacketKind) -> Self {
+    pub(crate) fn from_packet(kind: PacketKind) -> Self {
         match kind {
             PacketKind::Request | PacketKind::Relay | PacketKind::Reply => Self::Client,
             PacketKind::Append => Self::Block,

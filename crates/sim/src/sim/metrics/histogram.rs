@@ -31,7 +31,7 @@ impl Histogram {
     }
 
     /// Adds all counts of another histogram.
-    pub fn add_all(&mut self, other: &Self) {
+    pub(crate) fn add_all(&mut self, other: &Self) {
         other.counted.iter().for_each(|(step, count)| self.count(*step, *count));
     }
 

@@ -34,10 +34,10 @@ use raftbank_bank::server::Fact;
 use std::sync::Arc;
 
 /// The maximum number of buckets of a run.
-pub const BUCKETS_MAX: usize = 512;
+pub(crate) const BUCKETS_MAX: usize = 512;
 
 /// The initial and smallest width of a bucket.
-pub const WIDTH_LEAST: Span = Span::ms(100);
+pub(crate) const WIDTH_LEAST: Span = Span::ms(100);
 
 /// The metrics of one run.
 #[derive(Clone, Debug, PartialEq)]

@@ -31,7 +31,6 @@ pub enum Fitness {
 
 impl World {
     /// Returns the fitness of a server. For one that is down, this verifies its whole disk.
-    #[doc(hidden)]
     pub fn fitness(&self, id: ServerId) -> Fitness {
         self.server(id).map_or_else(|| self.fitness_on_disk(id), Fitness::of)
     }
@@ -67,13 +66,11 @@ impl World {
     }
 
     /// Returns the fitness of every server.
-    #[doc(hidden)]
     pub fn fitness_of_all(&self) -> Map<ServerId, Fitness> {
         self.nodes.keys().map(|id| (*id, self.fitness(*id))).collect()
     }
 
     /// Whether any of these servers could win an election with the votes of the others.
-    #[doc(hidden)]
     pub fn can_elect(&self, servers: &Map<ServerId, Fitness>) -> bool {
         // With the election restriction (paper §5.4.1) switched off, an intact server votes for any
         // log.
@@ -120,7 +117,7 @@ impl Fitness {
     }
 
     /// Returns the end of an intact log.
-    pub fn sound_end(&self) -> Option<Position> {
+    pub(crate) fn sound_end(&self) -> Option<Position> {
         let Self::Sound { end, .. } = self else { return None };
         Some(*end)
     }

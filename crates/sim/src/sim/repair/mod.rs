@@ -94,7 +94,6 @@ pub(crate) struct Repair {
 
 /// The stage of a repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RepairStage {
     /// The repair waits for a leader with a quorum of undamaged servers. The disk is untouched.
     NeedsLeader,
@@ -145,7 +144,6 @@ impl World {
     }
 
     /// Returns the order that a cancelled repair has left on a server's disk, if any.
-    #[doc(hidden)]
     pub fn cancelled_order(&self, id: ServerId) -> Option<Order> {
         let order = order_on(self.setup(), self.nodes[&id].disk().image());
         order.filter(|order| order.step == Step::Cancelled)

@@ -168,7 +168,6 @@ pub fn read_text(code: &str) -> Result<String, LinkError> {
 
 /// Decompresses the start of `bytes`, up to the end that DEFLATE marks. Returns at most `limit` bytes
 /// of text, and the number of bytes that held them.
-#[doc(hidden)]
 pub fn inflate(bytes: &[u8], limit: usize) -> Result<(Vec<u8>, usize), LinkError> {
     let mut state = InflateState::new_boxed(DataFormat::Raw);
     let mut text = Vec::new();

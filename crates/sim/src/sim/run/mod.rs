@@ -61,10 +61,10 @@ pub const VERSION: u32 = 4;
 const VERSION_OLDEST: u32 = 1;
 
 /// The maximum size of a run's JSON, in bytes.
-pub const MAX_TEXT: usize = input::MAX_BYTES;
+pub(crate) const MAX_TEXT: usize = input::MAX_BYTES;
 
 /// The maximum number of steps that are replayed: days of a busy page.
-pub const MAX_STEPS: u64 = 200_000_000;
+pub(crate) const MAX_STEPS: u64 = 200_000_000;
 
 /// The maximum length of a run's name, in characters.
 pub const MAX_NAME: usize = 120;

@@ -71,7 +71,6 @@ impl Replay {
     }
 
     /// Returns a copy that goes on with another run, which must equal this one up to here.
-    #[doc(hidden)]
     pub fn continued_with(&self, run: Run) -> Result<Self, RunError> {
         let run = run.migrated();
         run.check()?;
@@ -229,7 +228,6 @@ impl Replay {
     }
 
     /// Returns the simulation, to be continued after the end of the replay.
-    #[doc(hidden)]
     pub fn simulation_mut(&mut self) -> &mut Simulation {
         &mut self.simulation
     }

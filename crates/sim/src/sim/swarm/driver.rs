@@ -47,7 +47,7 @@ pub enum FailureKind {
 
 impl FailureKind {
     /// Whether this kind of failure concerns progress, and not safety.
-    pub fn is_liveness(self) -> bool {
+    pub(crate) fn is_liveness(self) -> bool {
         matches!(self, Self::Stuck | Self::Late | Self::LeftOver)
     }
 
@@ -158,7 +158,7 @@ impl SwarmRun {
     }
 
     /// Adds the checkers of a previous world, which then check this one too.
-    pub fn with_witness(mut self, witness: Option<Box<Checkers>>) -> Self {
+    pub(crate) fn with_witness(mut self, witness: Option<Box<Checkers>>) -> Self {
         self.start_with(witness);
         self
     }

@@ -38,7 +38,7 @@ const POLL_INTERVAL: Span = Span::ms(50);
 impl SwarmRun {
     /// Heals all faults, and checks that the cluster recovers and then works within its time
     /// limits.
-    pub fn heal_and_check_liveness(&mut self) -> Result<(), FailureReason> {
+    pub(crate) fn heal_and_check_liveness(&mut self) -> Result<(), FailureReason> {
         self.healed_at = Some(self.now());
         self.heal_all();
         // A bank that has lost too many disks need not recover, but must still stay safe. That

@@ -74,10 +74,6 @@ use raftbank_bank::base::random::{Rng, span_between, stream};
 use raftbank_bank::base::{ClientId, Hash, Index, Rule, Rules, ServerId, Span, Time};
 use rand::RngExt;
 
-/// A generous timeout for a healed cluster to answer everything. The swarm itself derives a tighter
-/// one from each run's settings.
-pub const PATIENCE: raftbank_bank::base::Span = raftbank_bank::base::Span::secs(120);
-
 /// The options for running a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {

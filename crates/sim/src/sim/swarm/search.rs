@@ -60,7 +60,6 @@ const ATTEMPTS_PER_SECOND_MIN: u64 = 100;
 
 /// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Progress {
     /// This many runs have been tried without a failure.
     Searching { tried: u64 },
@@ -70,7 +69,6 @@ pub enum Progress {
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The number of seeds tried.
     pub tried: u64,
@@ -81,7 +79,6 @@ pub struct Outcome {
 
 /// A run that violates an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Found {
     /// The seed that failed. The shrunk run may have another one.
     pub seed: u64,
@@ -94,7 +91,6 @@ pub struct Found {
 
 /// The reason why a search was aborted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum SearchError {
     #[error(transparent)]
     Config(ConfigError),

@@ -1,8 +1,8 @@
 //! Finds the money that a run has lost, and the attack that is to blame. Losses are those that the
 //! challenge *Try to make the bank lose money* counts.
 
-use crate::features::sidebar::rules;
 use crate::model::queries::faults;
+use crate::model::queries::rules::are_safe;
 use crate::model::standing::{Loss, Losses, violation_about_money};
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::Property;
@@ -53,7 +53,7 @@ impl Harm {
         };
         let blamed = match violation {
             Some(found) if loses_reply && found.property == Property::ExactlyOnce => Some(0),
-            Some(_) if !rules::are_safe(simulation.world().config().rules) => {
+            Some(_) if !are_safe(simulation.world().config().rules) => {
                 attacks.iter().rposition(is_in_time)
             }
             _ if attacks.iter().filter(|attack| is_untolerated(attack)).count() > 1 => None,

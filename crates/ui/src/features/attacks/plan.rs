@@ -6,8 +6,7 @@
 
 use super::Kind;
 use crate::model::queries::actions::{is_cut, remedy};
-use crate::model::queries::members;
-use crate::model::standing::{self, Needs};
+use crate::model::standing::{self, Needs, members};
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_sim::sim::{Action, Simulation, World};

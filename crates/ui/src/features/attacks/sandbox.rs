@@ -2,11 +2,11 @@
 
 use super::definition::{Bank, can_pay};
 use super::{Kind, Sequence, lost_reply};
-use crate::features::sidebar::rules;
 use crate::model::queries::actions::pay;
-use crate::model::queries::{lies, members};
-use crate::model::standing::Headline;
+use crate::model::queries::lies;
+use crate::model::queries::rules::are_safe;
 use crate::model::standing::repair::may_be_whole;
+use crate::model::standing::{Headline, members};
 use raftbank_bank::base::{Rule, Rules, Span, Time};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::{Chaos, Config, Disks, Simulation, Stamped, World};
@@ -113,7 +113,7 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
     let obstacles = [
         (members(world).voters().len() < 3, "has fewer than three voters"),
         (pay(world).is_none(), "has only one client"),
-        (!rules::are_safe(world.config().rules), "lacks a rule"),
+        (!are_safe(world.config().rules), "lacks a rule"),
         (has_liar, "has a liar"),
         (!own.checkers().is_clean(), "has violated an invariant"),
         (world.nodes().any(|(id, _)| !may_be_whole(world, id)), "has a damaged disk"),

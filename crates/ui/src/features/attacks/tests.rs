@@ -4,8 +4,7 @@ use super::harm::{Cause, Harm};
 use super::{Attacker, Campaign, Finding, Outcome, Panel};
 use crate::features::sidebar::Actions;
 use crate::model::command::Command;
-use crate::model::queries::leader_id;
-use crate::model::standing::LossKind;
+use crate::model::standing::{LossKind, Needs, leader_id};
 use crate::model::tamper::Tampering;
 use crate::testing::{at, new_simulation};
 use raftbank_bank::base::{Identity, Index, Rule, Rules, ServerId, Span};
@@ -136,7 +135,7 @@ impl Visit {
     }
 
     fn followers(&self) -> Vec<ServerId> {
-        let leader = leader_id(self.world());
+        let leader = leader_id(self.world(), Needs::Role);
         self.world().nodes().map(|(id, _)| id).filter(|id| Some(*id) != leader).collect()
     }
 
@@ -204,7 +203,7 @@ fn a_further_cut_leaves_the_result_of_a_partition_alone() {
 #[test]
 fn a_lie_stays_open_and_is_blamed_for_the_loss_that_crashes_complete() {
     let mut visit = Visit::new(3, 42);
-    let leader = leader_id(visit.world()).unwrap();
+    let leader = leader_id(visit.world(), Needs::Role).unwrap();
     let [liar, honest] = visit.followers()[..] else { panic!("there are two followers") };
     visit.apply(Action::Lie { server: liar, trick: Some(Trick::ForgetBlocks) });
     visit.act(&format!("crash {honest}"));
@@ -358,7 +357,7 @@ fn a_row_names_what_a_partition_changed_and_a_repair_has_none() {
         ),
     ] {
         let mut visit = Visit::new(servers, 42);
-        if leader_id(visit.world()) != ServerId::new(2) {
+        if leader_id(visit.world(), Needs::Role) != ServerId::new(2) {
             visit.act("transfer leadership S2");
         }
         for action in moves.split("; ") {

@@ -11,7 +11,7 @@ use crate::widgets::press::press;
 use yew::prelude::*;
 
 /// Renders both diagrams. Only the viewed branch's diagram is interactive.
-pub fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>) -> Html {
+pub(crate) fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>) -> Html {
     let other = html! { <div class="diagram-pane other" inert=true>{ other_diagram() }</div> };
     let mut pair = [diagram, other];
     // The branches keep their order, so the interactive diagram goes to the viewed one's side.
@@ -35,7 +35,7 @@ fn cell((value, request): (&String, &Option<RequestSummary>)) -> Html {
     html! { <td>{ request.as_ref().map_or_else(|| html! { { value } }, summary) }</td> }
 }
 
-pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
+pub(crate) fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Travel(Travel::Compare(None))));
     html! {
         <>

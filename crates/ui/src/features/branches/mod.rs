@@ -23,7 +23,7 @@ const LEADERLESS_MIN: Span = Span::ms(10);
 
 /// View model of two branches shown side by side.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     pub branches: [(BranchId, String); 2],
     /// Index in `branches` of the viewed branch.
     pub viewed: usize,
@@ -34,7 +34,7 @@ pub struct Comparison {
 
 /// A quantity that differs, with its value in each branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ComparisonRow {
+pub(crate) struct ComparisonRow {
     pub label: String,
     pub values: [String; 2],
     /// The request that each value describes, if any.
@@ -43,7 +43,7 @@ pub struct ComparisonRow {
 
 impl Comparison {
     /// Compares the two displayed branches. Returns `None` if only one is displayed.
-    pub fn of(branches: &Branches) -> Option<Self> {
+    pub(crate) fn of(branches: &Branches) -> Option<Self> {
         let mut pair = [branches.viewed(), branches.compared()?];
         pair.sort_by_key(|branch| branch.id());
         let viewed = usize::from(pair[1].id() == branches.viewed().id());
@@ -89,7 +89,7 @@ fn summarize(pair: [&Branch; 2]) -> String {
 }
 
 /// Strips the fork time from a branch's name.
-pub fn short(name: &str) -> &str {
+pub(crate) fn short(name: &str) -> &str {
     name.split(" at ").next().unwrap_or(name)
 }
 

@@ -2,13 +2,13 @@
 
 use crate::features::branches::Comparison;
 use crate::features::workspace::testing::{self, Bank, act, advance};
-use crate::model::queries::leader_id;
 use crate::model::script_state::state;
+use crate::model::standing::{Needs, leader_id};
 use expect_test::expect;
 use raftbank_bank::base::Time;
 
 fn crash_the_leader(bank: &mut Bank) {
-    let leader = leader_id(bank.shown().world()).expect("there is a leader");
+    let leader = leader_id(bank.shown().world(), Needs::Role).expect("there is a leader");
     act(bank, &format!("crash {leader}"));
 }
 

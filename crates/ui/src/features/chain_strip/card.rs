@@ -5,10 +5,9 @@
 use super::hash::{ShortHash, target};
 use crate::model::pointer::Target;
 use crate::model::queries::membership::member_lines;
-use crate::model::queries::refusals;
 use crate::model::tamper::{BlockStatus, Tampering};
 use crate::model::workspace::requests::refused;
-use raftbank_bank::bank::{Outcome, RequestId, Transaction};
+use raftbank_bank::bank::{Outcome, RequestId, Transaction, refusals};
 use raftbank_bank::base::{Hash, Index, ServerId, Term, Time};
 use raftbank_bank::chain::{Block, Body, Header};
 use raftbank_bank::server::Server;
@@ -21,7 +20,7 @@ const NEW_LEADER_BRIEF: &str = "New leader";
 
 /// A block as a card: a header, two lines of content, and a foot with its hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BlockCard {
+pub(crate) struct BlockCard {
     pub(crate) index: u64,
     pub(crate) term: u64,
     pub(crate) state: CardState,

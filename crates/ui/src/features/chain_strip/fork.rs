@@ -1,14 +1,14 @@
 //! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
 
-use crate::model::queries::{is_paid_in, rules};
-use crate::model::standing::logs::{Held, Log};
+use crate::model::queries::rules;
 use crate::model::standing::main_chain::{MainChain, leader_of};
 use crate::model::standing::repair::is_ruined;
-use crate::model::standing::{self, LossKind};
+use crate::model::standing::{self, LossKind, is_paid_in};
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::{Branches, Dropped, Loss};
+use raftbank_sim::sim::view::{Held, Log};
 use raftbank_text::plural;
 use raftbank_why::will_or_may;
 use std::ops::Range;

@@ -1,8 +1,7 @@
 //! Reads one client's balance and recent activity from the committed chain and its own requests.
 
-use crate::model::queries::refusals;
 use crate::model::standing::BankChain;
-use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
+use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict, refusals};
 use raftbank_bank::base::{AccountId, ClientId, Index, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{Client, RequestState, Status};

@@ -1,16 +1,17 @@
 //! A client's statement: its payments in the order of the chain, each with the balance after it.
 
 use super::{Account, Payment};
-use crate::model::standing::logs::{Log, Logs};
+use crate::model::standing::logs::Logs;
 use raftbank_bank::bank::Request;
 use raftbank_bank::base::{ClientId, Index, ServerId};
+use raftbank_sim::sim::view::Log;
 
 /// Maximum number of payments listed.
 pub(super) const ROWS_MAX: usize = 50;
 
 /// The view model of a statement. Its last balance is the client's committed balance.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Statement {
+pub(crate) struct Statement {
     pub(crate) client: ClientId,
     pub(crate) opening: Opening,
     /// The balance before the first row.

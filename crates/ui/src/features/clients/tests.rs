@@ -1,10 +1,9 @@
 //! Tests the cards' lines and the statements against simulated banks.
 
-use super::statement::Opening;
-use super::statement::ROWS_MAX;
+use super::statement::{Opening, ROWS_MAX};
 use super::{Account, Line, Statement};
-use crate::model::queries::{client_ids, leader_id};
-use crate::model::standing::BankChain;
+use crate::model::queries::client_ids;
+use crate::model::standing::{BankChain, Needs, leader_id};
 use crate::model::tamper::TamperedCopy;
 use crate::testing::{act, fresh, run_ms, sample_random_run};
 use raftbank_bank::base::{ClientId, Index, ServerId};
@@ -93,7 +92,7 @@ fn a_balance_stays_first_although_an_earlier_payment_finishes_last() {
 #[test]
 fn pending_requests_share_the_first_line() {
     let mut simulation = bank_after(&["Alice: transfer Bob 1"]);
-    let leader = leader_id(simulation.world());
+    let leader = leader_id(simulation.world(), Needs::Role);
     for server in ServerId::first(3).filter(|id| Some(*id) != leader) {
         simulation.act(Action::Crash { server }).expect("it is up");
     }

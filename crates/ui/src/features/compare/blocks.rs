@@ -5,8 +5,8 @@
 
 use super::Moment;
 use super::card::{CardStyle, GridCard, PaymentLine};
-use crate::model::queries::refusals;
 use crate::widgets::Glyph;
+use raftbank_bank::bank::refusals;
 use raftbank_bank::base::{Index, Time};
 use raftbank_nakamoto::{BlockNumber, MinedBlock, Protocol, RequestRecord, Status};
 use raftbank_text::count;

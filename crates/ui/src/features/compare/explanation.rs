@@ -3,7 +3,7 @@
 use super::blocks::reversals_of;
 use super::fork::Fork;
 use super::{Moment, clients, rival_name};
-use crate::model::queries::is_paid_in;
+use crate::model::standing::is_paid_in;
 use crate::text::prose::count_in_words;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::Time;

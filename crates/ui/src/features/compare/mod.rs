@@ -28,8 +28,8 @@ pub(crate) use options::{CompareOptions, OptionsError, example_run};
 
 use crate::features::diagram::controls::PayForm;
 use crate::model::queries::actions::{Remedy, remedy};
-use crate::model::queries::{groups, members, votes_needed};
-use crate::model::standing::Headline;
+use crate::model::queries::{groups, votes_needed};
+use crate::model::standing::{Headline, members};
 use crate::text::prose::number;
 use clients::Account;
 use explanation::Explanation;

@@ -8,10 +8,10 @@ use crate::features::clients::Account;
 use crate::model::queries::{self, Condition, lies};
 use crate::model::selection::{DiagramState, Selection};
 use crate::model::standing::BankChain;
-use crate::model::standing::logs::Log;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Endpoint, Index, ServerId, Set};
 use raftbank_bank::chain::Block;
+use raftbank_sim::sim::view::Log;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_view::ClusterView;
 use raftbank_why::server_state::ServerStatus;
@@ -200,7 +200,7 @@ fn client(
 impl Emphasis {
     /// Highlights the servers whose role, and the clients whose balance, differs between two
     /// branches of a run. A branch is an alternative history, made by acting in the past.
-    pub fn on_differences(one: &Simulation, other: &Simulation) -> Self {
+    pub(crate) fn on_differences(one: &Simulation, other: &Simulation) -> Self {
         let condition = |simulation: &Simulation, id: ServerId| {
             let world = simulation.world();
             world.node(id).map(|node| Condition::of(world, id, node))

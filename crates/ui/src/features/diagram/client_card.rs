@@ -87,7 +87,7 @@ pub(crate) fn fit_amount(amount: Option<u64>, room: f64, largest: f64) -> (Strin
 }
 
 /// Returns the CSS classes of a client's element.
-pub fn client_class(mark: &ClientMark) -> String {
+pub(crate) fn client_class(mark: &ClientMark) -> String {
     let on = if mark.is_selected { " on" } else { "" };
     let is_poorer = mark.balance.zip(mark.was).is_some_and(|(balance, was)| balance < was);
     let lost = if is_poorer { " lost-money" } else { "" };
@@ -108,7 +108,7 @@ pub(crate) fn clients(diagram: &ClusterDiagram) -> String {
 }
 
 /// Draws a client's card from its top-left corner. With `is_line`, it has only name and balance.
-pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
+pub(crate) fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
     let CardText { size, is_wide, balance: (balance, balance_size), source, line } =
         CardText::of(mark, card);
     let is_line = is_line || size == CardSize::Line;

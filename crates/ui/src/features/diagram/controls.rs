@@ -18,7 +18,7 @@ const HINT: (f64, f64) = (112.0, 34.0);
 
 /// The controls of a diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Controls {
+pub(crate) struct Controls {
     /// The closed cards.
     pub cards: Vec<Rc<(ClientMark, Rect)>>,
     /// The buttons, such as Restart, that bring back a server that is down, paused or damaged.
@@ -39,7 +39,7 @@ pub struct Controls {
 
 /// The payment form of one client.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PayForm {
+pub(crate) struct PayForm {
     pub client: ClientMark,
     /// Whether screen readers should announce each new line. Under load there are too many.
     pub is_announced: bool,
@@ -57,7 +57,7 @@ pub struct PayForm {
 
 impl Controls {
     /// Builds the controls for a diagram, at the places that its layout has chosen.
-    pub fn of(simulation: &Simulation, diagram: &ClusterDiagram) -> Self {
+    pub(crate) fn of(simulation: &Simulation, diagram: &ClusterDiagram) -> Self {
         let (world, layout) = (simulation.world(), &diagram.layout);
         // A projector has no controls, and its cards are part of the picture.
         if layout.needs.pane.is_far {

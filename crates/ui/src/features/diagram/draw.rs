@@ -6,9 +6,6 @@
 //!
 //! A *moat* is the gap around an island that lies on another.
 
-pub(crate) use super::client_card::clients;
-pub use super::client_card::{client, client_class};
-
 use super::geometry::{Point, Rect};
 use super::islands::outline;
 use super::layout::{Spot, disk};
@@ -18,10 +15,10 @@ use super::split::{MOAT, Segment, Split};
 use super::{
     BlockMark, BlockState, Caption, ClusterDiagram, LinkState, Placement, ServerMark, Sizes, Tone,
 };
-use crate::model::queries::{Condition, term_tint};
+use crate::model::queries::Condition;
 use crate::text::decimal::{hundredths, tenths};
 use crate::text::markup::escaped;
-use crate::widgets::entry::{index_text, term_text};
+use crate::widgets::entry::{index_text, term_text, term_tint};
 use std::fmt::Write as _;
 
 /// Returns the corners of a pointy-top hexagon.
@@ -45,7 +42,7 @@ fn line(class: &str, from: Point, to: Point) -> String {
 }
 
 /// Draws the background layer: islands, links, votes and the cut between two groups.
-pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
+pub(crate) fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
     let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
     let mut text = String::new();
 
@@ -174,7 +171,7 @@ pub(super) fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> Strin
 }
 
 /// Returns the CSS classes of a server's element.
-pub fn server_class(mark: &ServerMark) -> String {
+pub(crate) fn server_class(mark: &ServerMark) -> String {
     let role = match mark.condition {
         Condition::Leader => "leader",
         Condition::Unknown => "unknown",
@@ -198,7 +195,7 @@ pub(super) fn faint(is_dimmed: bool) -> &'static str {
 }
 
 /// Returns the offset from a server's centre to the line below its name.
-pub fn second_line(sizes: &Sizes) -> f64 {
+pub(crate) fn second_line(sizes: &Sizes) -> f64 {
     if sizes.radius < 28.0 { sizes.term * 1.02 } else { sizes.term * 1.25 }
 }
 

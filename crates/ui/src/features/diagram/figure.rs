@@ -8,10 +8,12 @@ use super::shapes::{Digits, Shapes, class};
 use super::symbols::{Sign, signs};
 use super::text_width::width;
 use super::{ClusterDiagram, Emphasis, Motion, draw};
-use crate::model::queries::{most_advanced, term_tint};
+use crate::features::diagram::client_card;
 use crate::model::selection::{DiagramState, Pane};
+use crate::model::standing::most_advanced;
 use crate::text::decimal::tenths;
 use crate::text::markup::escaped;
+use crate::widgets::entry::term_tint;
 use raftbank_sim::sim::Simulation;
 use std::fmt::Write as _;
 
@@ -29,7 +31,7 @@ const EDGE: f64 = 24.0;
 
 /// Options for rendering a figure.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Figure {
+pub(crate) struct Figure {
     /// The figure's size and the selection.
     pub state: DiagramState,
     /// The servers and clients to highlight.
@@ -42,7 +44,7 @@ pub struct Figure {
 
 impl Figure {
     /// Renders the simulation's current moment.
-    pub fn svg(&self, simulation: &Simulation) -> String {
+    pub(crate) fn svg(&self, simulation: &Simulation) -> String {
         let (width_px, height_px) = (self.state.pane.width, self.state.pane.height);
         let (middle, room) = (f64::from(width_px) / 2.0, f64::from(width_px) - 2.0 * EDGE);
 
@@ -120,7 +122,7 @@ pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
         let server = draw::server(&diagram.servers[position], placement.spot.up, *dial, sizes);
         svg += &draw::group(&draw::server_class_in(diagram, position), placement.spot.at, &server);
     }
-    svg + &draw::clients(diagram)
+    svg + &client_card::clients(diagram)
 }
 
 fn sign_width(sign: Sign) -> f64 {

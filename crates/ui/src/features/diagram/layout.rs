@@ -86,7 +86,7 @@ pub struct Spot {
 }
 
 impl Layout {
-    pub fn new(input: LayoutInput) -> Self {
+    pub(crate) fn new(input: LayoutInput) -> Self {
         let cards = cards::place(&input);
         let (sizes, servers, fits) = largest(&input, cards.area);
         Self { needs: input, sizes, servers, cards, fits }

@@ -52,15 +52,15 @@ mod tests;
 pub(crate) mod text_width;
 mod view_model;
 
-pub(crate) use crate::model::queries::regroup::Destination;
-pub use crate::model::selection::Emphasis;
-pub(crate) use crate::widgets::geometry;
+use crate::model::queries::regroup::Destination;
+use crate::model::selection::Emphasis;
+use crate::widgets::geometry;
 pub(crate) use client_links::{ClientLink, ClientSide};
-pub use layout::{Layout, LayoutInput};
+pub(crate) use layout::{Layout, LayoutInput};
 pub(crate) use link_buttons::LinkButton;
 pub use motion::Motion;
-pub use placement::Placement;
-pub use sizes::Sizes;
+pub(crate) use placement::Placement;
+pub(crate) use sizes::Sizes;
 
 use crate::features::clients::Line;
 use crate::model::pointer::Target;
@@ -97,7 +97,7 @@ pub struct ClusterDiagram {
 
 /// The state of the page that affects a live diagram, but not an exported one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PageContext {
+pub(crate) struct PageContext {
     /// The block that is being tampered with, which stays in view.
     pub(crate) tampering: Option<Index>,
     pub(crate) serial_numbers: SerialNumbers,
@@ -158,7 +158,7 @@ pub struct ServerMark {
 
 impl ServerMark {
     /// Returns its accessible name: `Server S1, leader, term 3, commit 7`.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         let Self { label, condition, term, commit, .. } = self;
         format!("Server {label}, {condition}, term {term}, commit {commit}")
     }
@@ -239,7 +239,7 @@ pub struct ClientMark {
 
 impl ClientMark {
     /// Returns its accessible name: `Alice, 90, 10 to Bob: paid`.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         let balance = self.balance.map_or("balance unknown".to_owned(), |coins| coins.to_string());
         let name = format!("{}, {balance}", self.id);
         let name = self.lines.iter().take(1).fold(name, |name, line| format!("{name}, {line}"));

@@ -14,8 +14,8 @@ use raftbank_sim::trace::{Envelope, Event, EventKind, MessageId};
 use raftbank_view::{MessageKind, MessageView, Party};
 
 /// Maximum number of messages drawn, and of crosses for lost ones.
-pub const MARKS_MAX: usize = 250;
-pub const LOST_MAX: usize = 40;
+pub(crate) const MARKS_MAX: usize = 250;
+pub(crate) const LOST_MAX: usize = 40;
 
 /// Number of recent events searched for lost messages.
 const RECENT_MAX: usize = 400;
@@ -82,7 +82,7 @@ pub enum Dial {
 impl Motion {
     /// Builds the moving elements of a diagram that stands still, with a label for each kind of
     /// message.
-    pub fn of(simulation: &Simulation, diagram: &ClusterDiagram) -> Self {
+    pub(crate) fn of(simulation: &Simulation, diagram: &ClusterDiagram) -> Self {
         let labelled = labels::choose(simulation.world(), &[]);
         Self { is_still: true, ..Self::with_labels(simulation, diagram, &labelled) }
     }
@@ -144,7 +144,7 @@ impl Motion {
     }
 
     /// Returns the message nearest to a point, if one is within `reach`.
-    pub fn nearest(
+    pub(crate) fn nearest(
         &self,
         at: Point,
         reach: f64,
@@ -162,11 +162,11 @@ impl Motion {
 }
 
 /// Offset of each direction of a selected link from its centre line.
-pub const ASIDE: f64 = 9.0;
+pub(crate) const ASIDE: f64 = 9.0;
 
 /// Returns the start and end of a message's path, at the rims of its sender and receiver. On a
 /// selected link, each direction has its own line.
-pub fn endpoints(
+pub(crate) fn endpoints(
     mark: &Mark,
     diagram: &ClusterDiagram,
     placements: &[Placement],
@@ -244,7 +244,12 @@ fn newest_of_each(marks: Vec<Mark>) -> Vec<Mark> {
 }
 
 /// Returns a packet's kind of mark, and the index shown on it.
-pub fn kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet) -> (MarkKind, u64) {
+pub(crate) fn kind(
+    world: &World,
+    to: Endpoint,
+    from: Endpoint,
+    packet: &Packet,
+) -> (MarkKind, u64) {
     shape(message_kind(world, to, from, packet))
 }
 

@@ -10,13 +10,13 @@ use raftbank_bank::base::ServerId;
 /// A server's position on the screen. It differs from the layout's while the server is dragged, and
 /// while it moves to its place.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Placement {
+pub(crate) struct Placement {
     pub spot: Spot,
 }
 
 impl Placement {
     /// Interpolates towards `other` by `part`, from 0 to 1.
-    pub fn towards(self, other: Self, part: f64) -> Self {
+    pub(crate) fn towards(self, other: Self, part: f64) -> Self {
         Self { spot: Spot { at: self.spot.at.towards(other.spot.at, part), up: other.spot.up } }
     }
 }
@@ -38,7 +38,7 @@ impl ClusterDiagram {
     }
 
     /// Returns the ends of the link nearest to a point, if one is drawn within `reach`.
-    pub fn link_at(
+    pub(crate) fn link_at(
         &self,
         at: Point,
         reach: f64,
@@ -54,7 +54,7 @@ impl ClusterDiagram {
 
     /// Returns the ordinary links that are drawn: those between a leader and the servers of its
     /// group that are up, or all within a group if a challenge offers them.
-    pub fn wires(&self) -> Vec<(usize, usize)> {
+    pub(crate) fn wires(&self) -> Vec<(usize, usize)> {
         let condition = |server: &usize| self.servers[*server].condition;
         let pairs = self.groups.iter().flat_map(|group| {
             group.iter().flat_map(move |one| {

@@ -72,7 +72,7 @@ impl ClusterDiagram {
     }
 
     /// Returns the group after or before a server's own, or `None` if there is only one.
-    pub fn next_group(&self, server: usize, forward: bool) -> Option<Destination> {
+    pub(crate) fn next_group(&self, server: usize, forward: bool) -> Option<Destination> {
         let count = self.groups.len();
         let own = self.group_of(server)?;
         let next = (own + if forward { 1 } else { count - 1 }) % count;
@@ -80,7 +80,12 @@ impl ClusterDiagram {
     }
 
     /// Returns the actions that move a server to a destination; none if it is already there.
-    pub fn regroup(&self, world: &World, server: usize, destination: Destination) -> Vec<Action> {
+    pub(crate) fn regroup(
+        &self,
+        world: &World,
+        server: usize,
+        destination: Destination,
+    ) -> Vec<Action> {
         let id = |position: &usize| self.servers[*position].id;
         let groups = self.groups.iter().map(|group| group.iter().map(id).collect()).collect();
         move_server(world, groups, id(&server), destination)

@@ -4,8 +4,8 @@
 use super::geometry::{Point, Rect};
 use super::motion::{Dial, Mark, MarkKind, endpoints};
 use super::{ClusterDiagram, Motion, Placement, Sizes, draw, labels};
-use crate::model::queries::term_tint;
 use crate::text::decimal::tenths;
+use crate::widgets::entry::term_tint;
 use raftbank_sim::trace::MessageId;
 use std::fmt::Write as _;
 
@@ -19,7 +19,7 @@ const HEADS: usize = 2 * TRAILS;
 const STYLES: usize = HEADS + 2 * TINTS + 7;
 
 /// The SVG paths and labels of all messages at one moment.
-pub struct Shapes {
+pub(crate) struct Shapes {
     /// One path per style, in drawing order: all dimmed styles, then all normal ones. [`class`]
     /// gives each path's CSS classes.
     pub paths: Vec<String>,
@@ -35,7 +35,7 @@ pub struct Shapes {
 
 /// Labels merged into one SVG `text` element, with coordinates for each character.
 #[derive(Default)]
-pub struct Digits {
+pub(crate) struct Digits {
     pub text: String,
     pub x: String,
     pub y: String,
@@ -51,7 +51,7 @@ impl Default for Shapes {
 
 impl Shapes {
     /// Replaces the contents with the given moment, reusing the buffers.
-    pub fn draw(
+    pub(crate) fn draw(
         &mut self,
         diagram: &ClusterDiagram,
         placements: &[Placement],
@@ -157,7 +157,7 @@ pub(crate) fn message_at(
 impl Dial {
     /// Returns the ring's dash array and dash offset. A timer shows its remaining fraction. While
     /// mining, a gap circles the leader, a quarter turn per thousand hashes.
-    pub fn dashes(self, is_leader: bool) -> (String, String) {
+    pub(crate) fn dashes(self, is_leader: bool) -> (String, String) {
         let (dashes, offset) = match self {
             Self::Timer(left) => (format!("{} 100", tenths(100.0 * left)), 0),
             Self::Mining(attempts) => ("88 12".to_owned(), attempts % 4000 / 40),
@@ -194,7 +194,7 @@ fn head(kind: MarkKind) -> usize {
 }
 
 /// Returns the CSS classes of the style at an index.
-pub fn class(position: usize) -> String {
+pub(crate) fn class(position: usize) -> String {
     style(position % STYLES) + if position < STYLES { " faint" } else { "" }
 }
 

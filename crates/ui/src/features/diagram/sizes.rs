@@ -92,7 +92,7 @@ impl Sizes {
     }
 
     /// Returns the distance from a server's centre to the far edge of its disk and caption.
-    pub fn reach(&self) -> f64 {
+    pub(crate) fn reach(&self) -> f64 {
         let caption = if self.captions { CAPTION_ROOM } else { 0.0 };
         self.blocks_offset(CANDIDATE) + self.blocks_height() + caption
     }

@@ -2,14 +2,14 @@
 
 use super::motion::{Dial, MarkKind, kind};
 use super::{BlockState, ClusterDiagram, LinkState, Motion};
-use crate::model::queries;
+use crate::model::standing;
 use crate::text::prose::number;
 use raftbank_bank::base::majority;
 use raftbank_sim::sim::{Flight, World};
 
 /// A symbol in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sign {
+pub(crate) enum Sign {
     Timer,
     Mining,
     VoteRequest,
@@ -34,7 +34,7 @@ pub enum Sign {
 
 impl Sign {
     /// Every symbol, for the help.
-    pub const ALL: [Self; 15] = [
+    pub(crate) const ALL: [Self; 15] = [
         Self::Timer,
         Self::VoteRequest,
         Self::Ballot,
@@ -53,7 +53,7 @@ impl Sign {
     ];
 
     /// Returns the legend's label.
-    pub fn words(self) -> String {
+    pub(crate) fn words(self) -> String {
         let words = match self {
             Self::Timer => "election timeout",
             Self::Mining => "mining a block",
@@ -80,7 +80,7 @@ impl Sign {
     }
 
     /// Returns the symbol as SVG markup for a 14-pixel square.
-    pub fn drawing(self) -> &'static str {
+    pub(crate) fn drawing(self) -> &'static str {
         match self {
             Self::Timer => {
                 r#"<circle class="ring" stroke-width="2.5" cx="7" cy="7" r="5.5"/><path class="arc" stroke-width="2.5" d="M7 1.5A5.5 5.5 0 1 1 1.5 7"/>"#
@@ -110,7 +110,7 @@ impl Sign {
 }
 
 /// Returns the symbol of a message in flight.
-pub fn sign(world: &World, flight: &Flight) -> Sign {
+pub(crate) fn sign(world: &World, flight: &Flight) -> Sign {
     match kind(world, flight.to, flight.from, &flight.packet).0 {
         MarkKind::Block(_) => Sign::Block,
         MarkKind::Stored(_) => Sign::Stored,
@@ -122,7 +122,7 @@ pub fn sign(world: &World, flight: &Flight) -> Sign {
 }
 
 /// Returns the symbols that are currently visible, in legend order.
-pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Sign> {
+pub(crate) fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Sign> {
     let mut signs = Vec::new();
     let has =
         |condition: fn(&MarkKind) -> bool| motion.marks.iter().any(|mark| condition(&mark.kind));
@@ -143,7 +143,7 @@ pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Si
     add(Sign::Vote, !diagram.votes.is_empty());
 
     // During a membership change a candidate needs two majorities, so no one number can be given.
-    let members = queries::members(world);
+    let members = standing::members(world);
     let needed = (!members.is_joint()).then(|| majority(members.voters().len()));
     add(Sign::Candidate(needed), diagram.servers.iter().any(|server| server.won.is_some()));
     add(Sign::Block, has(|kind| matches!(kind, MarkKind::Block(_))));

@@ -27,7 +27,7 @@ use raftbank_why::server_state::ServerStatus;
 impl ClusterDiagram {
     /// Builds the diagram of a simulation. The layout of the earlier diagram `before` is reused if
     /// its inputs are unchanged.
-    pub fn of(
+    pub(crate) fn of(
         simulation: &Simulation,
         diagram_state: &DiagramState,
         emphasis: &Emphasis,
@@ -37,7 +37,7 @@ impl ClusterDiagram {
     }
 
     /// Like [`Self::of`], for a diagram that adapts to the rest of the page.
-    pub fn on_page(
+    pub(crate) fn on_page(
         simulation: &Simulation,
         diagram_state: &DiagramState,
         emphasis: &Emphasis,

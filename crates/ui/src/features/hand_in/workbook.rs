@@ -127,7 +127,6 @@ impl Record {
                     outline: Some(scenario.outline()),
                 })
             }
-            _ => None,
         }
     }
 

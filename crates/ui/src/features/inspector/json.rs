@@ -11,7 +11,7 @@ const CODE_LENGTH_MIN: usize = 64;
 const CODE_SHOWN: usize = 8;
 
 /// Formats a stored value as HTML. Damaged text that is not valid JSON is shown as it is, escaped.
-pub fn html(text: &str) -> String {
+pub(crate) fn html(text: &str) -> String {
     let key = |key: &str| format!("<b>{}</b>", escaped(key));
     record(text, PANEL_WIDTH, key, scalar).unwrap_or_else(|| escaped(text))
 }

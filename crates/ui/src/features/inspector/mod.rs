@@ -27,9 +27,7 @@ mod view_model;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use component::in_lesson;
 #[cfg(target_arch = "wasm32")]
-pub use component::{InspectorView, facts_card};
-
-pub use crate::model::queries::isolation::rejoin;
+pub(crate) use component::{InspectorView, facts_card};
 
 use crate::model::command::Command;
 use crate::model::workspace::requests::RequestSummary;
@@ -42,7 +40,7 @@ use std::sync::Arc;
 
 /// The view model of the inspector. Sections that do not apply are empty.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Inspector {
+pub(crate) struct Inspector {
     pub subject: Subject,
     /// The object's name: `S2`.
     pub name: String,
@@ -84,7 +82,7 @@ pub struct Inspector {
 
 /// The kind of object that is inspected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Subject {
+pub(crate) enum Subject {
     #[default]
     Server,
     Link,
@@ -99,7 +97,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    pub fn title(self) -> &'static str {
+    pub(crate) fn title(self) -> &'static str {
         match self {
             Self::Server => "Server",
             Self::Link => "Link",
@@ -117,7 +115,7 @@ impl Subject {
 
 /// A link to a trace event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub(crate) struct Moment {
     pub event: u64,
     /// Its time in seconds: `2.418`.
     pub when: String,
@@ -125,7 +123,7 @@ pub struct Moment {
 
 /// A labelled value, optionally with the moment since which it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fact {
+pub(crate) struct Fact {
     pub label: &'static str,
     pub at: Option<Moment>,
     pub value: String,
@@ -135,14 +133,14 @@ pub struct Fact {
 
 /// A table of two conflicting blocks: a name for each, and labelled rows with both values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Contrast {
+pub(crate) struct Contrast {
     pub names: [String; 2],
     pub rows: Vec<(&'static str, [String; 2])>,
 }
 
 /// The voters, each with whether it has the block at `height`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Copies {
+pub(crate) struct Copies {
     pub height: u64,
     pub term: u64,
     pub servers: Vec<(ServerId, bool)>,
@@ -153,13 +151,13 @@ pub struct Copies {
 
 /// A line in the list of what led here.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
+pub(crate) struct Cause {
     pub at: Option<Moment>,
     pub text: String,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct ActionButton {
+pub(crate) struct ActionButton {
     /// The visible label: `Crash`.
     pub label: String,
     /// The accessible name, which adds the target if the label lacks it: `Crash S2`.
@@ -173,7 +171,7 @@ pub struct ActionButton {
 
 /// A lie that a server can be made to tell, as a button that sends the commands in `commands`.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TrickChoice {
+pub(crate) struct TrickChoice {
     pub name: &'static str,
     pub about: &'static str,
     /// Whether the server currently tells this lie.
@@ -183,7 +181,7 @@ pub struct TrickChoice {
 
 /// One direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Direction {
+pub(crate) struct Direction {
     pub from: Endpoint,
     pub to: Endpoint,
     pub is_cut: bool,
@@ -197,7 +195,7 @@ pub struct Direction {
 
 /// A few consecutive blocks of a server's chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Chain {
+pub(crate) struct Chain {
     pub server: ServerId,
     pub blocks: Vec<Cell>,
     /// The index of the block before the first one shown, if there is one.
@@ -207,7 +205,7 @@ pub struct Chain {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Cell {
+pub(crate) struct Cell {
     pub height: u64,
     pub term: u64,
     pub state: CellState,
@@ -215,7 +213,7 @@ pub struct Cell {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CellState {
+pub(crate) enum CellState {
     Committed,
     Pending,
     /// The leader has the block, but this server does not.
@@ -224,7 +222,7 @@ pub enum CellState {
 
 /// An entry in the list of a server's disk: one record, or several blocks together.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct File {
+pub(crate) struct File {
     pub name: String,
     /// `28 bytes`, `43 KB`.
     pub size: String,
@@ -233,7 +231,7 @@ pub struct File {
 
 /// A row in a client's list of requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Item {
+pub(crate) struct Item {
     pub id: RequestId,
     /// `Pay Bob 10`.
     pub text: String,
@@ -255,7 +253,7 @@ impl Inspector {
     }
 
     /// Removes the actions that `allows` rejects.
-    pub fn allowed(mut self, allows: impl Fn(&[Action]) -> bool) -> Self {
+    pub(crate) fn allowed(mut self, allows: impl Fn(&[Action]) -> bool) -> Self {
         let action = |command: &Command| match command {
             Command::Act(action) => Some(action.clone()),
             _ => None,

@@ -8,7 +8,7 @@ use crate::widgets::entry::EntryState;
 use raftbank_sim::trace::MessageId;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct InPaper {
+pub(crate) struct InPaper {
     /// The reference to the paper: `Figure 2, §5.3`.
     pub(crate) source: &'static str,
     pub(crate) tables: Vec<Fields>,

@@ -6,8 +6,8 @@
 
 use super::Inspector;
 use super::paper::{CheckState, Field, InPaper};
-use crate::model::queries::leader_id;
 use crate::model::selection::{Selection, UiState};
+use crate::model::standing::{Needs, leader_id};
 use crate::testing::{act, fresh, run_ms};
 use raftbank_bank::base::{Endpoint, Map, Rule, Rules, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
@@ -313,7 +313,7 @@ fn a_crashed_server_has_only_its_persistent_state() {
     run_ms(&mut simulation, 2_000);
     act(&mut simulation, "Alice: transfer Bob 5");
     run_ms(&mut simulation, 1_000);
-    let leader = leader_id(simulation.world()).expect("somebody leads");
+    let leader = leader_id(simulation.world(), Needs::Role).expect("somebody leads");
     let values = |simulation: &Simulation, id: ServerId| {
         let paper = inspect(simulation, Selection::Server(id)).paper.expect("it is a server");
         let names = [

@@ -1,7 +1,6 @@
 //! The inspector's summary of a server's saved state.
 
 use raftbank_bank::disk::layout::ServerKey;
-pub(crate) use raftbank_scenario::saved_state::file;
 use raftbank_scenario::saved_state::summary;
 
 /// The number of transactions that the inspector's summary lists.
@@ -9,7 +8,7 @@ const TRANSACTIONS_SHOWN: usize = 3;
 
 /// The summary of a disk in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SavedState {
+pub(crate) struct SavedState {
     /// The term, the vote and the newest transactions, as JSON.
     pub(crate) json: String,
     /// Whether the disk may hold older transactions than those listed.
@@ -32,6 +31,7 @@ mod tests {
     use crate::testing::{act, new_simulation, run_ms};
     use raftbank_bank::base::{Rule, Rules, ServerId};
     use raftbank_bank::disk::layout::server_prefix;
+    use raftbank_scenario::saved_state::file;
     use raftbank_sim::sim::{Config, Simulation, World, chain_of_file, disk_file};
     use serde_json::{Value, json};
 

@@ -3,8 +3,10 @@
 
 use super::Inspector;
 use crate::model::command::Command;
-use crate::model::queries::{can_talk, leader_id, voters_reached, votes_needed};
+use crate::model::queries::{can_talk, votes_needed};
 use crate::model::selection::{Selection, UiState};
+use crate::model::standing;
+use crate::model::standing::{Needs, leader_id};
 use crate::testing::{act, new_simulation, run_ms};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::ServerId;
@@ -21,10 +23,10 @@ fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
     for (seed, followers) in (0..effort(2, 12)).flat_map(|seed| [(seed, 0), (seed, 1)]) {
         let mut simulation = new_simulation(Config::default(), seed);
         run_ms(&mut simulation, 1_000);
-        while leader_id(simulation.world()).is_none() {
+        while leader_id(simulation.world(), Needs::Role).is_none() {
             run_ms(&mut simulation, STEP_MS);
         }
-        let leader = leader_id(simulation.world()).expect("somebody leads");
+        let leader = leader_id(simulation.world(), Needs::Role).expect("somebody leads");
         let request = pay_in_minority(&mut simulation, leader, followers);
         let mut stuck_ms = 0;
         while is_pending(simulation.world(), request) {
@@ -68,7 +70,8 @@ fn is_stuck(world: &World, id: RequestId) -> bool {
         Packet::Raft(..) => false,
     });
     let able = world.nodes().filter_map(|(_, node)| node.server());
-    let mut able = able.filter(|server| voters_reached(world, server.id()) >= votes_needed(world));
+    let reached = |id| world.view().reach(id).map_or(0, |reach| reach.counted.len());
+    let mut able = able.filter(|server| reached(server.id()) >= votes_needed(world));
     let is_held = able.any(|server| {
         let mined = server.mining().map(|mining| &mining.candidate().body().transactions);
         let mines = mined.is_some_and(|all| all.iter().any(|one| one.id == id));
@@ -117,7 +120,7 @@ fn a_block_that_may_still_win_gets_a_conditional_prediction() {
     for seed in 0..30 {
         sample_random_run(seed, 13, |simulation| {
             let world = simulation.world();
-            let Some(leader) = crate::model::queries::leader(world) else { return };
+            let Some(leader) = standing::leader(world, Needs::Role) else { return };
             for server in world.nodes().filter_map(|(_, node)| node.server()) {
                 let index = server.raft().last_index();
                 if leader.block_at(index).is_none_or(|theirs| theirs == server.tip()) {

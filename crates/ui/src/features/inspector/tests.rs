@@ -3,8 +3,9 @@
 
 use super::{Inspector, Moment};
 use crate::model::command::Command;
-use crate::model::queries::{leader, members, votes_needed};
+use crate::model::queries::votes_needed;
 use crate::model::selection::{DiagramState, Selection, UiState};
+use crate::model::standing::{Needs, leader, members};
 use crate::text::prose::number;
 use crate::text::time::format_exact;
 use raftbank_bank::bank::RequestId;
@@ -214,7 +215,7 @@ fn untrue_of_server(world: &World, id: ServerId, explanation: &str) -> Option<St
     if clause("must catch up") || clause("has caught up") {
         return world.repair_stage(id).is_none().then(|| "it is not being repaired".to_owned());
     }
-    let is_newest = leader(world).is_some_and(|leader| leader.id() == id);
+    let is_newest = leader(world, Needs::Role).is_some_and(|leader| leader.id() == id);
     let is_true = match raft.role() {
         Role::Leader if !is_newest => clause("still thinks that it leads"),
         Role::Leader => clause("leads") && majority_is_true(world, explanation),

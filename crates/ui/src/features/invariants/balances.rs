@@ -4,7 +4,7 @@
 use super::checks::{Checked, require};
 use super::record::Record;
 use crate::features::balances::{Balance, ServerBalances, Standing};
-use crate::model::queries::running;
+use crate::model::standing::running;
 use raftbank_sim::sim::Simulation;
 
 pub(super) fn check(simulation: &Simulation, record: &Record, all: &[ServerBalances]) -> Checked {

@@ -3,7 +3,7 @@
 use super::Page;
 use super::checks::{Checked, require};
 use crate::features::sidebar::violation;
-use crate::model::queries::{is_paid_in, leader, running};
+use crate::model::standing::{Needs, is_paid_in, leader, running};
 use crate::testing::{history_of, play, run_ms};
 use raftbank_bank::base::Index;
 use raftbank_sim::sim::history::Branches;
@@ -31,7 +31,7 @@ fn alarm(simulation: &Simulation) -> Checked {
 
 /// Checks that the cards have the balances of a leader that has committed in the latest term.
 fn balances(world: &World, page: &Page) -> Checked {
-    let Some(leader) = leader(world) else { return Ok(()) };
+    let Some(leader) = leader(world, Needs::Role) else { return Ok(()) };
     let term = leader.raft().term();
     let in_term = running(world).filter(|server| server.raft().term() == term).count();
     let has_committed = leader.block_at(leader.applied()).is_some_and(|block| block.term() == term);

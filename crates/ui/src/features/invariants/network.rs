@@ -3,10 +3,10 @@
 
 use super::Page;
 use super::checks::{Checked, require};
-use crate::features::diagram::geometry::Rect;
 use crate::features::diagram::motion::{Mark, endpoints};
 use crate::features::diagram::{LinkState, labels};
 use crate::model::queries::Condition;
+use crate::widgets::geometry::Rect;
 use raftbank_bank::base::{Endpoint, Index, ServerId, Set};
 use raftbank_bank::channel::DropReason;
 use raftbank_sim::sim::World;

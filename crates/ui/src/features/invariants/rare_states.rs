@@ -1,6 +1,6 @@
 //! Tests the answers of *Why?* in states that random runs seldom reach.
 
-use crate::model::queries::leader;
+use crate::model::standing::{Needs, leader};
 use crate::testing::{act, new_simulation, play, run_ms};
 use raftbank_bank::base::{Rule, Rules};
 use raftbank_sim::sim::Config;
@@ -58,7 +58,7 @@ fn an_acknowledged_block_can_wait_for_signatures() {
     act(&mut simulation, "load 100/s");
     let waiting = (0..5000).find_map(|_| {
         run_ms(&mut simulation, 1);
-        let leader = leader(simulation.world())?;
+        let leader = leader(simulation.world(), Needs::Role)?;
         let height = leader.raft().commit().next();
         awaits_signatures(rules, leader, height)
             .then_some(Question::Block { server: leader.id(), height })

@@ -4,12 +4,13 @@
 use super::checks::{Checked, require};
 use super::lessons::replay;
 use super::{Page, network};
-use crate::features::diagram::{Emphasis, PageContext};
+use crate::features::diagram::PageContext;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::step_view::serial_numbers;
 use crate::features::workspace::ledger::ledger;
 use crate::features::workspace::testing::Bank;
 use crate::model::queries::Condition;
+use crate::model::selection::Emphasis;
 use crate::model::workspace::heights::BlocksPane;
 use raftbank_scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank_scenario::{Scenario, View, prepare_lesson_exactly, prose};

@@ -6,7 +6,7 @@ pub(crate) mod reference;
 use raftbank_scenario::{Scenario, ScenarioError};
 
 /// The editor's initial text. Like the course's lessons, it uses Raft as in the paper.
-pub const TEMPLATE: &str = "\
+pub(crate) const TEMPLATE: &str = "\
 # A payment is made once, even if its leader crashes.
 title \"A crash during a payment\"
 cluster servers=3 leader=S1 Alice=10 Bob=0 off=pre-vote,check-quorum revision=8
@@ -23,7 +23,7 @@ check
 
 /// An error in a lesson's text, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub(crate) struct Problem {
     pub line: usize,
     pub message: String,
     /// The range to select, from the error's column to the end of its line, in UTF-16 code units as
@@ -33,7 +33,7 @@ pub struct Problem {
 
 impl Problem {
     /// Locates an error in `text`.
-    pub fn new(text: &str, error: &ScenarioError) -> Self {
+    pub(crate) fn new(text: &str, error: &ScenarioError) -> Self {
         let units = |part: &str| part.encode_utf16().count() as u32;
         let mut before = 0;
         for (number, line) in text.split('\n').enumerate() {

@@ -8,7 +8,7 @@
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 pub(crate) mod editor;
-pub mod progress;
+pub(crate) mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -27,7 +27,7 @@ const CORE_PATH: &str = "Core path";
 
 /// The page state owned by the runtime. The component keeps the search text and the open chapter.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Learn {
+pub(crate) struct Learn {
     pub progress: Progress,
     /// The error in the custom lesson that the user last tried to play.
     pub problem: Option<Rc<Problem>>,
@@ -43,7 +43,7 @@ pub struct Learn {
 }
 
 /// A chapter with its lessons.
-pub struct Row {
+pub(crate) struct Row {
     pub chapter: Chapter,
     /// The chapter's progress, such as `Done`, `2 of 10` or `9 lessons`.
     pub text: String,
@@ -53,20 +53,19 @@ pub struct Row {
 }
 
 /// The core path with its lessons, which the page lists above the chapters.
-#[non_exhaustive]
 pub(crate) struct CorePath {
     /// The progress, worded like a chapter's.
     pub subtitle: String,
     pub lessons: Vec<Lesson>,
 }
 
-pub struct Lesson {
+pub(crate) struct Lesson {
     pub entry: &'static Entry,
     pub state: State,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum State {
+pub(crate) enum State {
     New,
     /// The lesson suggested by [`resume`].
     Here,
@@ -74,7 +73,7 @@ pub enum State {
 }
 
 /// The lesson to suggest at the top of the page.
-pub struct Resume {
+pub(crate) struct Resume {
     /// The card's label: `Continue`, `Next` or `New here?`.
     pub why: &'static str,
     pub entry: &'static Entry,
@@ -84,7 +83,7 @@ pub struct Resume {
 
 /// Suggests a lesson: the unfinished one, else the next one not done. A user who is on the core
 /// path stays on it, a challenge leads back to it, and new users get the tour.
-pub fn resume(progress: &Progress) -> Option<Resume> {
+pub(crate) fn resume(progress: &Progress) -> Option<Resume> {
     let Some(latest) = progress.latest() else {
         let subtitle = "An election, a mined block, a crash, a partition".to_owned();
         let entry = library::find(library::TOUR)?;
@@ -112,7 +111,7 @@ pub fn resume(progress: &Progress) -> Option<Resume> {
 }
 
 /// Lists the chapters, except the tour, which has its own buttons.
-pub fn chapters(progress: &Progress) -> Vec<Row> {
+pub(crate) fn chapters(progress: &Progress) -> Vec<Row> {
     let rows = Chapter::ALL.into_iter().filter(|chapter| *chapter != Chapter::Tour);
     rows.map(|chapter| row(chapter, progress)).collect()
 }
@@ -162,7 +161,7 @@ fn lessons(all: impl Iterator<Item = &'static Entry>, progress: &Progress) -> Ve
 
 /// Searches for lessons that contain every word of the query or a synonym. Lessons on a glossary
 /// term in the query rank first, then those that match by title.
-pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
+pub(crate) fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
     let wanted = SearchTerms::new(search);
     let on_term = glossary::lessons_on(search);
     let ranked = LIBRARY.iter().filter_map(|entry| {

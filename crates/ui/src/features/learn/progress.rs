@@ -5,14 +5,14 @@ use raftbank_scenario::library::{self, Entry, TOUR};
 
 /// The lessons that the user has started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+pub(crate) struct Progress {
     /// The lessons of the course, most recent first.
     lessons: Vec<LessonProgress>,
 }
 
 /// The user's progress in one lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LessonProgress {
+pub(crate) struct LessonProgress {
     pub lesson: &'static Entry,
     /// The zero-based step at which the user left the lesson, out of `steps`.
     pub step: usize,
@@ -26,7 +26,7 @@ impl Progress {
     }
 
     /// Records that the user has reached a step. Returns true if the progress changed.
-    pub fn note(
+    pub(crate) fn note(
         &mut self,
         lesson: &'static Entry,
         step: usize,
@@ -45,11 +45,11 @@ impl Progress {
         true
     }
 
-    pub fn of(&self, lesson: &Entry) -> Option<LessonProgress> {
+    pub(crate) fn of(&self, lesson: &Entry) -> Option<LessonProgress> {
         self.lessons.iter().copied().find(|record| record.lesson.name == lesson.name)
     }
 
-    pub fn is_done(&self, lesson: &Entry) -> bool {
+    pub(crate) fn is_done(&self, lesson: &Entry) -> bool {
         self.of(lesson).is_some_and(|record| record.is_done)
     }
 
@@ -58,12 +58,12 @@ impl Progress {
         self.lessons.iter().any(|record| record.is_done && record.lesson.name != TOUR)
     }
 
-    pub fn latest(&self) -> Option<LessonProgress> {
+    pub(crate) fn latest(&self) -> Option<LessonProgress> {
         self.lessons.first().copied()
     }
 
     /// Serializes the progress as one line per lesson, such as `terms 2 5 done`.
-    pub fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         let line = |LessonProgress { lesson, step, steps, is_done }: &LessonProgress| {
             let done = if *is_done { " done" } else { "" };
             format!("{} {step} {steps}{done}\n", lesson.name)
@@ -72,7 +72,7 @@ impl Progress {
     }
 
     /// Parses the output of [`Self::to_text`], skipping malformed lines and unknown lessons.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         let read = |line: &str| {
             let mut words = line.split(' ');
             let lesson = library::find(words.next()?)?;

@@ -7,7 +7,7 @@ const OTHER_BRANCH: &str = "Acting in the past began another branch, and that is
 
 /// The current attempt, and the outcomes of earlier ones.
 #[derive(Clone, Debug, Default)]
-pub struct ChallengeProgress {
+pub(crate) struct ChallengeProgress {
     attempt: Option<Attempt>,
     /// The facts about the run so far that the goal's conditions can test.
     past: Past,
@@ -71,16 +71,16 @@ impl ChallengeProgress {
         !self.actions.is_empty()
     }
 
-    pub fn attempt(&self) -> Option<&Attempt> {
+    pub(crate) fn attempt(&self) -> Option<&Attempt> {
         self.attempt.as_ref()
     }
 
-    pub fn is_won(&self) -> bool {
+    pub(crate) fn is_won(&self) -> bool {
         self.attempt.as_ref().is_some_and(|attempt| matches!(attempt.outcome(), Outcome::Met(_)))
     }
 
     /// Whether the challenge permits this action now.
-    pub fn allows(&self, action: &Action) -> bool {
+    pub(crate) fn allows(&self, action: &Action) -> bool {
         self.allows_all(std::slice::from_ref(action))
     }
 

@@ -1,7 +1,7 @@
 //! Lessons and challenges as they are played. The [`player`] follows a scenario's steps and grades
 //! its goals, and [`narration`] and `challenge` put its state into words for the sidebar.
 
-mod challenge;
+pub(crate) mod challenge;
 pub(crate) mod challenge_progress;
 mod change;
 mod comparison;

@@ -34,7 +34,7 @@ const STEP_MS: u64 = 4_000;
 
 /// The playback that the player asks the runtime for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PlaybackRequest {
+pub(crate) enum PlaybackRequest {
     /// Stay paused: the visitor is reading, or the lesson is over.
     Stay,
     /// Play up to [`LessonPlayer::stop`].
@@ -47,7 +47,7 @@ pub enum PlaybackRequest {
 
 /// The progress within one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// Paused at the start of the step.
     Reading,
     /// The step is playing.
@@ -60,7 +60,7 @@ pub enum Phase {
 
 /// The origin of a lesson's text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Source {
+pub(crate) enum Source {
     /// The built-in course.
     Course(&'static Entry),
     /// A link, a file or the editor, with the text's fingerprint.
@@ -84,7 +84,7 @@ impl Source {
 
 /// An open lesson and the visitor's position in it.
 #[derive(Clone, Debug)]
-pub struct LessonPlayer {
+pub(crate) struct LessonPlayer {
     source: Source,
     /// The scenario, from which a link to a lesson outside the course is made.
     pub(crate) text: Rc<str>,
@@ -115,7 +115,7 @@ pub struct LessonPlayer {
 
 impl LessonPlayer {
     /// Opens a lesson at a step.
-    pub fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
+    pub(crate) fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
         let player = Self {
             source,
             text: "".into(),
@@ -179,7 +179,7 @@ impl LessonPlayer {
         Self { review: Some(Rc::new((submission, grade))), ..self }
     }
 
-    pub fn source(&self) -> &Source {
+    pub(crate) fn source(&self) -> &Source {
         &self.source
     }
 
@@ -261,7 +261,7 @@ impl LessonPlayer {
     }
 
     /// Returns the run that is shown.
-    pub fn playback(&self) -> &Playback {
+    pub(crate) fn playback(&self) -> &Playback {
         self.grade().map_or(&self.prepared.runs()[self.run_index()], |grade| &grade.playback)
     }
 
@@ -285,7 +285,7 @@ impl LessonPlayer {
     }
 
     /// Returns the view that this step shows, if it is a tab of the workspace.
-    pub fn view(&self) -> Option<Tab> {
+    pub(crate) fn view(&self) -> Option<Tab> {
         match self.step_view()? {
             View::Ledger => Some(Tab::Ledger),
             View::Chain => Some(Tab::Chain),
@@ -294,7 +294,7 @@ impl LessonPlayer {
     }
 
     /// Returns the matching entry of the built-in course, if there is one.
-    pub fn lesson(&self) -> Option<&'static Entry> {
+    pub(crate) fn lesson(&self) -> Option<&'static Entry> {
         let (title, claim) = (self.prepared.title(), self.prepared.claim());
         let found = LIBRARY.iter().find(|entry| entry.title == title && entry.summary == claim);
         if matches!(self.source, Source::Altered(..)) { None } else { found }
@@ -305,16 +305,16 @@ impl LessonPlayer {
         self.step_index
     }
 
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         self.phase
     }
 
     /// Returns the current step, or `None` at the summary and in a challenge.
-    pub fn step(&self) -> Option<&Step> {
+    pub(crate) fn step(&self) -> Option<&Step> {
         self.lesson_step().map(|lesson_step| lesson_step.step)
     }
 
-    pub fn chosen(&self) -> Option<usize> {
+    pub(crate) fn chosen(&self) -> Option<usize> {
         self.chosen.get(self.step_index).copied().flatten()
     }
 
@@ -332,12 +332,12 @@ impl LessonPlayer {
     }
 
     /// Whether the visitor has left the lesson's script by acting.
-    pub fn is_away(&self) -> bool {
+    pub(crate) fn is_away(&self) -> bool {
         self.is_away
     }
 
     /// Returns the visitor's attempts, if the challenge has been reached.
-    pub fn progress(&self) -> Option<&ChallengeProgress> {
+    pub(crate) fn progress(&self) -> Option<&ChallengeProgress> {
         self.is_challenged().then_some(&self.progress)
     }
 
@@ -346,7 +346,7 @@ impl LessonPlayer {
     }
 
     /// Whether the lesson is finished, or its challenge won.
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         match (self.round(), self.progress()) {
             (Some((_, progress)), _) => !progress.losses.is_empty(),
             (None, Some(progress)) => progress.is_won(),
@@ -355,13 +355,13 @@ impl LessonPlayer {
     }
 
     /// Returns the moment at which the current step or challenge starts.
-    pub fn from(&self) -> Moment {
+    pub(crate) fn from(&self) -> Moment {
         let step = self.step().map(|step| step.from);
         step.or_else(|| self.handover()).unwrap_or(self.playback().end)
     }
 
     /// Returns the moment at which playback must pause, or `None` while the visitor is in control.
-    pub fn stop(&self) -> Option<Moment> {
+    pub(crate) fn stop(&self) -> Option<Moment> {
         match self.step() {
             _ if self.is_away || self.tour().is_some() => None,
             Some(step) if self.phase == Phase::Preparing => Some(step.to),
@@ -372,7 +372,7 @@ impl LessonPlayer {
     }
 
     /// Returns the lesson's scripted actions from a moment on, up to where the visitor takes over.
-    pub fn script(&self, from: Moment) -> &[Stamped] {
+    pub(crate) fn script(&self, from: Moment) -> &[Stamped] {
         let actions = &self.playback().run.actions;
         let end = match self.handover() {
             _ if self.tour().is_some() => from.actions,
@@ -384,7 +384,7 @@ impl LessonPlayer {
 
     /// Returns the index of the slowest speed, from the default up, at which this step is not too
     /// long.
-    pub fn pace(&self) -> usize {
+    pub(crate) fn pace(&self) -> usize {
         let end = self.step().map(|step| step.stop).or_else(|| self.stop());
         let span = end.map_or(Span::ZERO, |end| end.at.since(self.from().at));
         // A speed is in virtual microseconds per real millisecond, so the quotient is real time.

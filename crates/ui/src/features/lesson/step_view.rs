@@ -1,8 +1,6 @@
 //! Adapts the page to a lesson's step: opens the workspace view that it asks for and restores the
 //! workspace afterwards, and tells the diagram which details and gestures the step needs.
 
-pub(crate) use super::challenge::gestures::Gestures;
-
 use super::player::LessonPlayer;
 use crate::features::diagram::SerialNumbers;
 use crate::model::workspace::{OpenViews, Tab};

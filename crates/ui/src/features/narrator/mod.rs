@@ -17,12 +17,12 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::receipt::Receipt;
 use crate::features::sidebar::{
-    Alarm, ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone, lie, rules,
-    violation,
+    Alarm, ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone, lie, violation,
 };
 use crate::model::command::{BankId, BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
+use crate::model::queries::rules::are_safe;
 use crate::model::standing::Headline;
 use crate::platform::address::Display;
 use crate::widgets::Icon;
@@ -172,7 +172,7 @@ impl Narrator {
         let accountability = simulation.checkers().accountability();
         let all_honest =
             accountability.is_none_or(|accountability| accountability.liars().is_empty());
-        let all_well = all_honest && rules::are_safe(world.config().rules);
+        let all_well = all_honest && are_safe(world.config().rules);
         // A lesson that switches off a safety rule or has lying servers explains the outcome
         // itself.
         if input.kind.lesson().is_some() && !all_well {

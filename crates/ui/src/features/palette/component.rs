@@ -17,7 +17,7 @@ const FIELD: &str = "find-anything";
 /// After a slow render Yew defers the next one, and key events can arrive first. So keys act on
 /// this state, which changes at once, and never on the last rendered DOM.
 #[derive(Clone)]
-pub struct Palette {
+pub(crate) struct Palette {
     open: Rc<RefCell<Option<Open>>>,
     redraw: UseForceUpdateHandle,
     send: Callback<Command>,
@@ -32,7 +32,7 @@ struct Open {
 /// Creates the palette's handle. It focuses the field on opening, and keeps the highlighted result
 /// in view.
 #[hook]
-pub fn use_palette(send: Callback<Command>) -> Palette {
+pub(crate) fn use_palette(send: Callback<Command>) -> Palette {
     let palette = Palette { open: use_mut_ref(|| None), redraw: use_force_update(), send };
     use_effect_with(palette.is_open(), |_| browser::focus(FIELD));
     let chosen = palette.open.borrow().as_ref().map_or(0, |open| open.search.chosen);
@@ -41,7 +41,7 @@ pub fn use_palette(send: Callback<Command>) -> Palette {
 }
 
 impl Palette {
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         self.open.borrow().is_some()
     }
 
@@ -54,7 +54,7 @@ impl Palette {
     }
 
     /// Handles a key that was pressed anywhere while the palette is open.
-    pub fn press(&self, event: &KeyboardEvent) {
+    pub(crate) fn press(&self, event: &KeyboardEvent) {
         let is_chord = event.ctrl_key() || event.meta_key();
         let misses_field = !is_chord && browser::closest_id(event, ".palette input").is_none();
         match event.key().as_str() {
@@ -76,7 +76,7 @@ impl Palette {
 
     /// Renders exactly one node: if the number of nodes changed, Yew would rebuild the rest of the
     /// page.
-    pub fn view(&self) -> Html {
+    pub(crate) fn view(&self) -> Html {
         self.open.borrow().as_ref().map(|open| dialog(&open.search, self)).unwrap_or_default()
     }
 

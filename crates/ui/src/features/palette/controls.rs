@@ -46,8 +46,7 @@ pub(crate) fn tamper(world: &World) -> Option<Entry> {
     Some(Entry { also: "edit forge hack cheat steal attack", ..entry })
 }
 
-/// Lists the speeds, Pause and Play. An entry's `also` holds further search keywords, and
-/// `Command::AutoSpeed` switches Auto speed on.
+/// Lists the speeds, Pause and Play. An entry's `also` holds further search keywords.
 pub(crate) fn playback() -> Vec<Entry> {
     let control = |name: &str, about, also, command| Entry {
         also,

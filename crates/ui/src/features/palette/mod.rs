@@ -16,7 +16,7 @@ mod views;
 
 use crate::model::command::Command;
 use crate::model::selection::Panel;
-use crate::model::server_actions::{ServerAction, unrestricted};
+use crate::model::server_actions::ServerAction;
 use crate::text::word_search::{SearchTerms, Word};
 use crate::widgets::Icon;
 use raftbank_bank::base::ServerId;
@@ -24,7 +24,7 @@ use raftbank_sim::sim::World;
 use view_model::entries;
 
 /// The state of the open palette: the query, its results and the highlighted one.
-pub struct Search {
+pub(crate) struct Search {
     /// The world as it was when the palette opened, so that the list does not change under the
     /// user.
     world: World,
@@ -35,8 +35,11 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(world: World) -> Self {
-        Self::offering(world.clone(), &|server| unrestricted(&world, server))
+    #[cfg(test)]
+    pub(crate) fn new(world: World) -> Self {
+        Self::offering(world.clone(), &|server| {
+            crate::model::server_actions::unrestricted(&world, server)
+        })
     }
 
     /// Starts a search with the actions that the page has for each server.
@@ -50,14 +53,14 @@ impl Search {
     }
 
     /// Replaces the query, and highlights the best match.
-    pub fn set_text(&mut self, typed: String) {
+    pub(crate) fn set_text(&mut self, typed: String) {
         self.found = search(&entries(&self.world, &self.server_actions, &typed), &typed);
         self.chosen = best_match(&self.found, &typed);
         self.typed = typed;
     }
 
     /// Moves the highlight down or up. It wraps around at the ends.
-    pub fn move_by(&mut self, lines: isize) {
+    pub(crate) fn move_by(&mut self, lines: isize) {
         let count = self.found.len().max(1) as isize;
         self.chosen = (self.chosen as isize + lines).rem_euclid(count) as usize;
     }
@@ -65,7 +68,7 @@ impl Search {
 
 /// The sections of the result list, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Group {
+pub(crate) enum Group {
     Do,
     Learn,
     Show,
@@ -73,9 +76,9 @@ pub enum Group {
 }
 
 impl Group {
-    pub const ALL: [Self; 4] = [Self::Do, Self::Learn, Self::Show, Self::Log];
+    pub(crate) const ALL: [Self; 4] = [Self::Do, Self::Learn, Self::Show, Self::Log];
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["Do", "Learn", "Show", "Log"][self as usize]
     }
 
@@ -87,7 +90,7 @@ impl Group {
 
 /// Something that the palette can find, with the command that choosing it sends.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub group: Group,
     pub icon: Icon,
     pub name: String,
@@ -109,7 +112,7 @@ impl Entry {
 
 /// An entry that matches the query.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Found {
+pub(crate) struct Found {
     pub entry: Entry,
     /// The name in segments, each with whether it matches the query.
     pub name: Vec<(String, bool)>,
@@ -168,7 +171,7 @@ fn best_match(found: &[Found], typed: &str) -> usize {
 
 /// Ranks an item by where the query's words occur in its name, description and keywords. 0 is best;
 /// `None` means that a word is missing.
-pub fn rank(texts: [&str; 3], terms: &SearchTerms) -> Option<usize> {
+pub(crate) fn rank(texts: [&str; 3], terms: &SearchTerms) -> Option<usize> {
     let rank_of = |word| texts.iter().position(|text| Word::find(word, text).is_some());
     terms.words().iter().map(rank_of).sum()
 }

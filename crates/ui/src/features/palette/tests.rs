@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::features::workspace::testing::{Bank, advance, bank_of};
-use crate::model::queries::{glossary, leader_id};
+use crate::model::queries::glossary;
 use crate::model::selection::Panel;
+use crate::model::standing::{Needs, leader_id};
 use crate::model::tamper::TamperCommand;
 use crate::testing::{act, fresh, run_ms};
 use raftbank_bank::base::{ClientId, Index};
@@ -194,7 +195,7 @@ fn a_newcomers_words_find_their_part_of_the_page() {
     assert_eq!(chosen(&world, "journal").command, Command::Show(Some(Panel::Glossary)));
     assert_eq!(chosen(&world, "tutorial").command, Command::OpenLesson(library::TOUR));
     assert_eq!(chosen(&world, "speed").command, Command::AutoSpeed(true));
-    let leader = leader_id(&world).expect("there is a leader");
+    let leader = leader_id(&world, Needs::Role).expect("there is a leader");
     assert_eq!(
         chosen(&world, "tamper").command,
         Command::Tamper(TamperCommand::Begin(leader, Index(2)))

@@ -2,9 +2,10 @@
 
 use super::{Entry, Group, controls, typed, views};
 use crate::model::command::{Command, SearchCommand};
-use crate::model::queries::{actions, client_ids, glossary, leader_id};
+use crate::model::queries::{actions, client_ids, glossary};
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{ServerAction, Verb};
+use crate::model::standing::{Needs, leader_id};
 use crate::model::workspace::Query;
 use crate::text::input;
 use crate::widgets::Icon;
@@ -125,7 +126,7 @@ fn common(world: &World) -> Vec<Entry> {
 
 /// Lists the entries for one server: selecting it, and the most common of its actions.
 fn of_server(world: &World, server: ServerId, offered: &[ServerAction]) -> Vec<Entry> {
-    let is_leader = leader_id(world) == Some(server);
+    let is_leader = leader_id(world, Needs::Role) == Some(server);
     let title = if is_leader { format!("{server}, the leader") } else { server.to_string() };
     let select = Command::Select(Some(Selection::Server(server)));
     let mut all = vec![entry(Group::Show, Icon::Show, &title, "its chain and its disk", select)];
@@ -174,7 +175,7 @@ fn terms(world: &World, typed: &str) -> Vec<Entry> {
         is_on_term: true,
         ..entry(Group::Show, Icon::Show, name, about, command)
     };
-    let server = leader_id(world).or_else(|| Some(world.nodes().next()?.0));
+    let server = leader_id(world, Needs::Role).or_else(|| Some(world.nodes().next()?.0));
     let live = terms.iter().find(|term| term.is_server_state()).zip(server).map(|(term, id)| {
         let select = Command::Select(Some(Selection::Server(id)));
         show(&format!("{} of {id}", term.paper), "its value now", select)

@@ -83,7 +83,6 @@ pub(crate) fn work(request: &str, post: &mut dyn FnMut(Message)) {
         Progress::Shrinking { actions, percent } => {
             post(Message::Status(Status::Shrinking(actions, percent)));
         }
-        _ => {}
     });
     post(match outcome.map(|outcome| (outcome.found, outcome.cut_short)) {
         Ok((Some(found), _)) => {

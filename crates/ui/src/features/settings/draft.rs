@@ -2,9 +2,9 @@
 
 use super::SettingsSummary;
 use super::edits::{DELAYS, Edits, Refusal, needs_new_bank};
-use super::form::Field;
 use super::section::Section;
 use crate::model::command::SettingsCommand;
+use crate::model::command::settings::Field;
 use crate::model::selection::Panel;
 use crate::model::settings::Choice;
 use crate::text::input;

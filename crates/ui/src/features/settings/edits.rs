@@ -1,9 +1,10 @@
 //! Lays the user's edits over a bank's settings, and finds the edit to blame for a refusal.
 
-use super::form::{Field, Form};
+use super::form::Form;
 use super::opening_payments::Typed;
 use super::preset::range;
 use super::timers::Timers;
+use crate::model::command::settings::Field;
 use raftbank_sim::sim::Config;
 
 pub(super) const DELAYS: [Field; 2] = [Field::DelayMin, Field::DelayMax];

@@ -1,7 +1,7 @@
 //! The model of the settings form: the text of each field, parsed and validated into a [`Config`].
 
-pub use crate::model::command::settings::Field;
-pub use crate::text::decimal::{decimal, parse_decimal};
+use crate::model::command::settings::Field;
+use crate::text::decimal::{decimal, parse_decimal};
 
 use super::opening_payments::{self, Typed};
 use raftbank_bank::base::random::{Ppm, percent};
@@ -37,10 +37,10 @@ impl Field {
     ];
 
     /// The network's fields, which apply at once.
-    pub const NETWORK: [Self; 5] =
+    pub(crate) const NETWORK: [Self; 5] =
         [Self::DelayMin, Self::DelayMax, Self::Loss, Self::Duplication, Self::Corruption];
 
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         Self::ALL[self as usize].3
     }
 
@@ -49,7 +49,7 @@ impl Field {
         self.label().split_once(',').map_or(self.label(), |(name, _)| name)
     }
 
-    pub fn id(self) -> String {
+    pub(crate) fn id(self) -> String {
         format!("setting-{}", self as usize)
     }
 
@@ -190,7 +190,7 @@ impl Number<'_> {
 
 /// The typed text of each field, valid or not, and the settings that have no field.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Form {
+pub(crate) struct Form {
     texts: [String; Field::ALL.len()],
     /// The opening payments, once they have been edited.
     pub(super) payments: Option<Typed>,
@@ -198,10 +198,10 @@ pub struct Form {
 }
 
 /// The validation messages, each with its field.
-pub type Errors = Vec<(Field, String)>;
+pub(crate) type Errors = Vec<(Field, String)>;
 
 impl Form {
-    pub fn of(config: &Config) -> Self {
+    pub(crate) fn of(config: &Config) -> Self {
         let mut base = config.clone();
         let texts = Field::ALL.map(|(field, _, scale, _)| match field.number(&mut base) {
             Some(number) => decimal(number.get(), scale),
@@ -210,25 +210,26 @@ impl Form {
         Self { texts, payments: None, base }
     }
 
-    pub fn text(&self, field: Field) -> &str {
+    pub(crate) fn text(&self, field: Field) -> &str {
         &self.texts[field as usize]
     }
 
-    pub fn set(&mut self, field: Field, text: String) {
+    #[cfg(test)]
+    pub(crate) fn set(&mut self, field: Field, text: String) {
         if field == Field::History {
             self.payments = Some(Typed::read(&text));
         }
         self.set_text(field, text);
     }
 
-    /// Like [`Self::set`], but leaves [`Self::payments`] to the caller.
+    /// Sets a field's text, and leaves [`Self::payments`] to the caller.
     pub(super) fn set_text(&mut self, field: Field, text: String) {
         self.texts[field as usize] = text;
     }
 
     /// Parses and validates all fields. Settings are compared with each other only once each is valid
     /// by itself.
-    pub fn check(&self) -> Result<Config, Errors> {
+    pub(crate) fn check(&self) -> Result<Config, Errors> {
         let (config, mut errors) = self.parse();
         if errors.is_empty() {
             // All that can still be wrong with the network is the order of its delays.

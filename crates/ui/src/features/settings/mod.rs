@@ -31,7 +31,7 @@ pub(crate) fn is_settings(panel: Panel) -> bool {
 
 /// A summary of a run's settings.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SettingsSummary {
+pub(crate) struct SettingsSummary {
     pub seed: u64,
     pub load: LoadRate,
     /// The strength of the random faults.
@@ -50,7 +50,7 @@ pub struct SettingsSummary {
 }
 
 impl SettingsSummary {
-    pub fn of(world: &World, undo: Option<String>) -> Self {
+    pub(crate) fn of(world: &World, undo: Option<String>) -> Self {
         let (config, network) = (world.config(), world.channel().settings());
         let liars = world.nodes().filter(|(_, node)| !node.tricks().is_empty());
         Self {

@@ -53,8 +53,9 @@ fn are_same(left: &[Payment], right: &[Payment]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::form::{Field, Form};
+    use super::super::form::Form;
     use super::*;
+    use crate::model::command::settings::Field;
 
     const TITLED: &str = "Payments to replay from the handout\nAlice Bob 10";
 

@@ -1,6 +1,6 @@
 //! The further panels that the first panel of Settings leads to.
 
-use super::form::Field;
+use crate::model::command::settings::Field;
 use crate::model::selection::Panel;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

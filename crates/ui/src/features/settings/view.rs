@@ -2,9 +2,10 @@
 
 use super::draft::{Context, Draft, Keeping, Outcome};
 use super::edits::{Refusal, needs_new_bank};
-use super::form::{Field, Form};
+use super::form::Form;
 use super::preset::Preset;
 use super::section::Section;
+use crate::model::command::settings::Field;
 use crate::model::selection::Panel;
 use crate::model::settings::Choice;
 use crate::text::prose::estimate;

@@ -25,7 +25,7 @@ const PHONE_FORMS: [(Form, &str); 3] = [FORMS[0], FORMS[2], FORMS[3]];
 /// The parts that an embedded frame can show beside the diagram.
 const BESIDE: [(EmbedParts, &str); 3] = [
     (EmbedParts::Nothing, "Nothing"),
-    (EmbedParts::Clock, "Timeline"),
+    (EmbedParts::Timeline, "Timeline"),
     (EmbedParts::Sidebar, "Sidebar too"),
 ];
 const SHAPES: [(usize, &str); 3] = [(0, "Slide"), (1, "Page"), (2, "Post")];
@@ -45,7 +45,7 @@ const HEIGHTS: (u32, u32) = (240, 1200);
 type Set<T> = fn(T) -> ShareEdit;
 
 /// Renders the Share panel: the choice of a format, and that format's options.
-pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
+pub(crate) fn panel(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
     let of_lesson = share.lesson.as_ref().map(|lesson| lesson.description(options));
     let message = match options.form {
@@ -334,7 +334,7 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
 }
 
 /// Renders a non-interactive preview of what recipients will see.
-pub fn preview(share: &Share, track: &Track, send: &Callback<Command>) -> Html {
+pub(crate) fn preview(share: &Share, track: &Track, send: &Callback<Command>) -> Html {
     let Some(preview) = &share.preview else { return Html::default() };
     let lines = html! { <p class="placeholder-text"><i></i><i></i><i></i></p> };
     let page = page(preview, share, track, send);

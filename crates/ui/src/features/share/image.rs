@@ -19,7 +19,7 @@ const STYLES: &str = "fill fill-opacity stroke stroke-width stroke-opacity strok
     stroke-dashoffset stroke-linecap stroke-linejoin paint-order font-size font-weight text-anchor";
 
 /// Converts a figure's markup to a standalone SVG document.
-pub fn export_svg(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
+pub(crate) fn export_svg(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
     let document = window().document()?;
     let page = document.create_element("div").ok()?;
     page.set_class_name(&format!("figure unseen {}", options.picture_theme.unwrap_or_default()));
@@ -51,7 +51,7 @@ fn standalone_svg(page: &Element, options: &ShareOptions, title: &str) -> Option
 }
 
 /// Rasterizes an SVG document to a PNG.
-pub async fn rasterize(drawing: String) -> Result<Blob, JsValue> {
+pub(crate) async fn rasterize(drawing: String) -> Result<Blob, JsValue> {
     let image = HtmlImageElement::new()?;
     let text = String::from(js_sys::encode_uri_component(&drawing));
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{text}"));
@@ -68,7 +68,7 @@ pub async fn rasterize(drawing: String) -> Result<Blob, JsValue> {
 }
 
 /// Copies an SVG document to the clipboard as a PNG.
-pub async fn copy(drawing: String) -> Result<(), JsValue> {
+pub(crate) async fn copy(drawing: String) -> Result<(), JsValue> {
     if !crate::platform::browser::navigator_has("clipboard") {
         return Err("there is no clipboard".into());
     }

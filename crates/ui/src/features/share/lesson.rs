@@ -6,7 +6,7 @@ use raftbank_scenario::Submission;
 
 /// The parts of the open lesson that a link can include.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LessonShare {
+pub(crate) struct LessonShare {
     /// The name of a built-in lesson. For a custom lesson, the link holds the full text instead.
     pub(crate) name: Option<&'static str>,
     /// The one-based number of the current step, unless it is the first.

@@ -12,10 +12,9 @@ pub(crate) mod print;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub(crate) use crate::model::share_options::ShareEdit;
-pub use crate::model::share_options::{Form, SHAPES, Shape, ShareOptions, Theme};
+use crate::model::share_options::{Form, SHAPES, Shape, ShareEdit, ShareOptions, Theme};
 
-pub use crate::text::prose::bytes;
+use crate::text::prose::bytes;
 
 use crate::features::diagram::figure::Figure;
 use crate::features::sidebar::{Notice, Title, Tone};
@@ -34,7 +33,7 @@ use std::rc::Rc;
 
 /// View model of the Share panel and its preview.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Share {
+pub(crate) struct Share {
     pub options: ShareOptions,
     pub link: Link,
     /// Whether the link, embed code or image has been copied.
@@ -53,7 +52,7 @@ pub struct Share {
 
 /// Progress of encoding the run as a link.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Link {
+pub(crate) enum Link {
     /// The simulation is running. The link is built once it pauses.
     Waiting,
     /// The run is being replayed to compute its seal (replay checksum). Holds the progress from 0
@@ -64,7 +63,7 @@ pub enum Link {
 
 /// The finished link. `address` is `None` if the run is too long for a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinkReady {
+pub(crate) struct LinkReady {
     pub address: Option<String>,
     /// Length of the URL, even if it is too long.
     pub characters: usize,
@@ -73,7 +72,7 @@ pub struct LinkReady {
 
 /// A preview of what recipients will see.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Preview {
+pub(crate) struct Preview {
     pub title: String,
     pub width: u32,
     pub height: u32,
@@ -87,14 +86,14 @@ pub struct Preview {
 
 /// The sidebar of a preview, which shows the run's cover.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PreviewSidebar {
+pub(crate) struct PreviewSidebar {
     pub cover: Notice,
     pub width: u32,
 }
 
 impl LinkReady {
     /// Wraps the URL of a run or of its lesson, discarding it if it is too long.
-    pub fn at(link: String, run: &Run) -> Self {
+    pub(crate) fn at(link: String, run: &Run) -> Self {
         let characters = link.len();
         let address = (characters <= LONGEST).then_some(link);
         Self { address, characters, file_bytes: run.to_json().len() }
@@ -118,7 +117,7 @@ impl LinkReady {
     }
 
     /// Builds the `<iframe>` code that embeds the run in another page.
-    pub fn frame(&self, options: &ShareOptions) -> Option<String> {
+    pub(crate) fn frame(&self, options: &ShareOptions) -> Option<String> {
         let link = self.address.as_ref()?;
         let ShareOptions { beside, height, frame_theme, .. } = options;
         let mut source = address::write(link, LinkTarget::of(link), Display::Embed);
@@ -140,7 +139,7 @@ impl LinkReady {
 }
 
 /// Builds a run's file name from its name and the rules that are switched off.
-pub fn file_name(name: Option<&str>, rules: Rules) -> String {
+pub(crate) fn file_name(name: Option<&str>, rules: Rules) -> String {
     // Lower-case ASCII only, because the Unicode case tables would add too much to the download.
     let is_kept = |letter: char| {
         letter.is_ascii_alphanumeric() || (!letter.is_ascii() && !letter.is_whitespace())
@@ -159,7 +158,7 @@ pub fn file_name(name: Option<&str>, rules: Rules) -> String {
 }
 
 /// Builds the window title from the run's name and the rules that are switched off.
-pub fn window_title(name: Option<&str>, rules: Rules) -> String {
+pub(crate) fn window_title(name: Option<&str>, rules: Rules) -> String {
     let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
     let mark = match off.as_slice() {
         [] => String::new(),
@@ -183,7 +182,7 @@ const PREVIEW_MARGIN: (u32, u32) = (64, 96);
 impl Share {
     /// Builds the view model for the displayed moment. `headline` is the sidebar's, and `pane` is
     /// the space for a preview, if there is any.
-    pub fn of(
+    pub(crate) fn of(
         options: &ShareOptions,
         link: Link,
         branches: &Branches,
@@ -206,7 +205,7 @@ impl Share {
     }
 
     /// Adapts the panel to share a lesson.
-    pub fn in_lesson(mut self, lesson: LessonShare) -> Self {
+    pub(crate) fn in_lesson(mut self, lesson: LessonShare) -> Self {
         let title = if lesson.is_challenge { "Challenge" } else { "Lesson" };
         self.lesson = Some(lesson);
         if self.options.form != Form::File
@@ -246,8 +245,6 @@ impl Preview {
         };
         let (max_width, max_height) = available(PREVIEW_MARGIN.0, PREVIEW_MARGIN.1);
         let (page_width, page_height) = (max_width.min(960), max_height.min(576));
-        // `beside` is what goes with the diagram: `Clock` is the timeline, and `Sidebar` adds the
-        // sidebar.
         let (title, width, height, beside) = match options.form {
             Form::Picture => {
                 return Self::of_picture(options, shown, headline, (max_width, max_height));
@@ -303,7 +300,7 @@ impl Preview {
 
 impl ShareOptions {
     /// Builds the figure to export, with `headline` as its caption if captions are on.
-    pub fn figure(&self, headline: &str) -> Figure {
+    pub(crate) fn figure(&self, headline: &str) -> Figure {
         let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
         let pane = Pane::new(width, height).enlarged(laid_out);
         Figure {

@@ -1,11 +1,10 @@
 //! View model for printing: either a moment of the run with the events that led to it, or a lesson
 //! as a worksheet or with its answers.
 
-use crate::features::diagram::Emphasis;
 use crate::features::diagram::figure::Figure;
 use crate::features::inspector::{Cause, Inspector};
 use crate::model::queries::action_text;
-use crate::model::selection::{DiagramState, Pane};
+use crate::model::selection::{DiagramState, Emphasis, Pane};
 use crate::model::workspace::requests::{RequestSummary, refused_requests};
 use crate::text::time::{format_exact, format_time};
 use crate::text::typeset::typeset;
@@ -26,7 +25,7 @@ const SMALL_PANE: Pane = Pane::new(600, 390);
 
 /// A document to print.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Printout {
+pub(crate) struct Printout {
     /// The page header: `At 2.841 s, seed 42`, or the lesson's title.
     pub about: String,
     /// The headline.
@@ -38,7 +37,7 @@ pub struct Printout {
 
 /// One printed diagram, with its text and question if it belongs to a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct PrintContext {
+pub(crate) struct PrintContext {
     pub picture: Rc<str>,
     /// The step's label, such as `Step 2 of 5`.
     pub step: String,
@@ -48,7 +47,7 @@ pub struct PrintContext {
 
 /// A lesson's multiple-choice question.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Quiz {
+pub(crate) struct Quiz {
     pub(crate) question: String,
     pub(crate) answers: Vec<String>,
     /// Index of the correct answer, and its explanation. `None` on a worksheet.
@@ -58,7 +57,7 @@ pub struct Quiz {
 impl Printout {
     /// Builds the printout of the displayed moment. It explains the selection if there is one, and
     /// otherwise repeats the sidebar's `headline`.
-    pub fn of(
+    pub(crate) fn of(
         branches: &Branches,
         state: &DiagramState,
         headline: &str,
@@ -84,7 +83,7 @@ impl Printout {
     /// Builds the printout of a lesson. A worksheet omits the answers, the conclusion and the steps
     /// that reveal them. Returns `None` for a challenge, a task that the reader solves by acting on
     /// the running bank.
-    pub fn of_lesson(lesson: &PreparedLesson, has_answers: bool) -> Option<Self> {
+    pub(crate) fn of_lesson(lesson: &PreparedLesson, has_answers: bool) -> Option<Self> {
         if lesson.challenge().is_some() {
             return None;
         }

@@ -7,9 +7,8 @@
 use super::Suggestion;
 use crate::model::command::Command;
 use crate::model::queries::actions::{self, is_cut, minority_partition};
-use crate::model::queries::leader_id;
 use crate::model::standing::repair::needs_repair;
-use crate::model::standing::{BankChain, Claim, Headline};
+use crate::model::standing::{BankChain, Claim, Headline, Needs, leader_id};
 use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
 use raftbank_bank::base::ClientId;
@@ -22,7 +21,7 @@ const PARTITION: &str = "Partition the network";
 
 /// The actions beside the timeline.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Actions {
+pub(crate) struct Actions {
     pub(crate) slots: [Suggestion; 3],
 }
 
@@ -87,7 +86,7 @@ fn pay(world: &World, can_afford: &dyn Fn(ClientId) -> bool) -> Suggestion {
 
 fn crash(world: &World) -> Suggestion {
     let slot = |about: &str, action| button(Icon::Crash, "Crash the leader", "C", about, action);
-    match leader_id(world) {
+    match leader_id(world, Needs::Role) {
         Some(server) => slot(&format!("Crash {server}"), Some(Action::Crash { server })),
         None => slot("There is no leader", None),
     }

@@ -12,7 +12,7 @@ use raftbank_text::{count, plural};
 const ANNOUNCEMENTS_MAX: usize = 3;
 
 /// Returns an announcement of the events after `last_seen`, or `None` if none of them is important.
-pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
+pub(crate) fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
     let requests = watched(simulation.world());
     let mut announcements: Vec<String> =
         simulation.trace().after(last_seen).filter_map(|event| of(event, &requests)).collect();

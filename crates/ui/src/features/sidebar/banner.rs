@@ -15,7 +15,7 @@ use raftbank_sim::sim::{Action, Config};
 
 /// A notice about the page. `why` fields hold the underlying error message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Banner {
+pub(crate) enum Banner {
     /// The browser blocks storage for this page.
     Blocked,
     /// Another tab owns the saved bank, and this tab shows a copy.
@@ -76,7 +76,7 @@ pub(crate) fn refused(banners: &[Banner]) -> Option<Notice> {
 }
 
 /// Returns the first non-urgent banner as the sidebar's footer.
-pub fn footer(banners: &[Banner]) -> Option<Footer> {
+pub(crate) fn footer(banners: &[Banner]) -> Option<Footer> {
     // A full storage goes first, since it would stop a repair too. A disk that can be repaired goes
     // before all other news.
     let full =
@@ -118,12 +118,12 @@ pub fn footer(banners: &[Banner]) -> Option<Footer> {
 
 impl Banner {
     /// Whether the banner concerns the browser, and so stays when another bank is opened.
-    pub fn is_of_the_browser(&self) -> bool {
+    pub(crate) fn is_of_the_browser(&self) -> bool {
         matches!(self, Self::NoJournal | Self::NewVersion)
     }
 
     /// Whether the banner says why something that the user asked for was not opened.
-    pub fn is_refusal(&self) -> bool {
+    pub(crate) fn is_refusal(&self) -> bool {
         matches!(self, Self::NoLesson { .. } | Self::NotOpened { .. }) || self.ends_with_its_view()
     }
 
@@ -160,7 +160,7 @@ impl Banner {
     }
 
     /// Returns the title, the sentence and the explanation, or `None` if the banner is not urgent.
-    pub fn texts(&self) -> Option<(&'static str, &'static str, String)> {
+    pub(crate) fn texts(&self) -> Option<(&'static str, &'static str, String)> {
         const SAVED_BANK: &str = "Your saved bank";
         Some(match self {
             Self::Full

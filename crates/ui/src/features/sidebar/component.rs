@@ -10,10 +10,6 @@ use raftbank_bank::base::Rule;
 use raftbank_scenario::prose;
 use yew::prelude::*;
 
-pub(crate) fn headline(text: &str) -> Html {
-    pointing_headline(text, None)
-}
-
 /// Renders the headline of a step of the guide or of a lesson, and marks the words that point.
 pub(crate) fn pointing_headline(text: &str, pointer: Option<&Pointer>) -> Html {
     html! { <h1 class="headline">{ pointing_words(text, pointer) }</h1> }

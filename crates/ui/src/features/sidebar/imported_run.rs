@@ -67,7 +67,7 @@ impl ImportedRun {
 }
 
 /// Returns a warning if a replay differs from the run's recorded checksum.
-pub fn warning(finding: &Finding) -> Option<String> {
+pub(crate) fn warning(finding: &Finding) -> Option<String> {
     let Finding::Differs { said: recorded, seen: replayed, skipped } = finding else { return None };
     let recorded = recorded.map_or_else(
         || "carries no replay checksum".to_owned(),

@@ -102,7 +102,7 @@ impl AnswerVerdict {
 
 /// The homework status of a lesson's question: which answer counts, and whether it may get lost.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Marking {
+pub(crate) struct Marking {
     /// A sentence on the answer that counts. It may be empty.
     pub(crate) standing: String,
     /// Whether that sentence is the reason why a press was refused.
@@ -116,7 +116,7 @@ pub struct Marking {
 
 /// The style of the title line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tone {
+pub(crate) enum Tone {
     #[default]
     Plain,
     /// The state of the user's own bank, which needs no title.
@@ -131,7 +131,7 @@ pub enum Tone {
 
 /// A card that shows a statement signed by a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Signed {
+pub(crate) struct Signed {
     /// The recipients of the statement, or the term in which it was made.
     pub to: String,
     /// The statement in words.
@@ -144,7 +144,7 @@ pub struct Signed {
 
 /// The state of a signature in the step-by-step check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Check {
+pub(crate) enum Check {
     Waits,
     /// The signature that the current step checks.
     Now,
@@ -155,7 +155,7 @@ pub enum Check {
 
 /// An action that the sidebar suggests.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Suggestion {
+pub(crate) struct Suggestion {
     pub icon: Icon,
     pub name: String,
     /// The action's effect, how to perform it, or why it is impossible.
@@ -179,21 +179,21 @@ impl Suggestion {
 
 /// An invitation to see a lesson's run under another protocol.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Offer {
+pub(crate) struct Offer {
     pub(crate) text: &'static str,
     pub(crate) buttons: Vec<FooterButton>,
 }
 
 /// One possible answer to a lesson's question.
 #[derive(Clone, Debug, PartialEq)]
-pub struct AnswerOption {
+pub(crate) struct AnswerOption {
     pub words: String,
     pub state: AnswerState,
     pub is_chosen: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AnswerState {
+pub(crate) enum AnswerState {
     Open,
     Right,
     /// The answer was wrong, or can no longer be chosen.
@@ -202,7 +202,7 @@ pub enum AnswerState {
 
 /// The sidebar's footer: a remark or a lesson's progress, and buttons.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Footer {
+pub(crate) struct Footer {
     /// A lesson's progress: steps done, and steps in total.
     pub steps: Option<(usize, usize)>,
     /// The remark.
@@ -223,7 +223,7 @@ impl Footer {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct FooterButton {
+pub(crate) struct FooterButton {
     pub name: String,
     pub style: ButtonStyle,
     pub command: Command,
@@ -236,7 +236,7 @@ impl FooterButton {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ButtonStyle {
+pub(crate) enum ButtonStyle {
     /// The primary button.
     Main,
     Button,

@@ -3,8 +3,6 @@
 //! Pre-vote and check-quorum are extensions of Raft. A bank or a lesson with both off shows Raft as
 //! the paper describes it, so they are not reported as missing.
 
-pub(crate) use crate::model::queries::rules::are_safe;
-
 use raftbank_bank::base::{Rule, Rules};
 
 /// Returns the rules that are reported as off. An extension counts only if the other one is on.
@@ -16,6 +14,7 @@ pub(crate) fn missing(rules: Rules) -> impl Iterator<Item = Rule> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::queries::rules::are_safe;
 
     #[test]
     fn the_papers_raft_misses_no_rule() {

@@ -28,7 +28,7 @@ const UNKNOWN_PAST: &str = "The data that this bank started from cannot tell whe
 
 /// Returns the violation to report: preferably one that a switched-off rule would have prevented,
 /// otherwise the earliest.
-pub fn first(simulation: &Simulation) -> Option<&Violation> {
+pub(crate) fn first(simulation: &Simulation) -> Option<&Violation> {
     let off = simulation.world().config().rules.off();
     let defended: Vec<RuleEffect> = off.map(RuleEffect::of).collect();
     let is_defended = |found: &Violation| defended.contains(&RuleEffect::Safety(found.property));
@@ -102,7 +102,7 @@ fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
 }
 
 /// Describes a violation in one or two sentences.
-pub fn describe(simulation: &Simulation, found: &Violation) -> String {
+pub(crate) fn describe(simulation: &Simulation, found: &Violation) -> String {
     // Lost money matters more to a reader than the invariant that noticed it.
     let gap = Gap::of(simulation);
     match (Loss::all(simulation).first(), gap) {

@@ -1,8 +1,7 @@
 //! Words a [`Headline`], the sidebar's summary of who leads and which servers are missing. It also
 //! words the two sentences behind the headline's "Why?" button.
 
-use crate::model::queries::members;
-use crate::model::standing::{Absence, BankChain, Claim, Contacts, Headline, Spoiled};
+use crate::model::standing::{Absence, BankChain, Claim, Contacts, Headline, Spoiled, members};
 use crate::text::prose::{
     all_servers, block, count_in_words, names, out_of, quorum_size, short_time,
 };

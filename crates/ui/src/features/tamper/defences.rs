@@ -2,11 +2,12 @@
 //! hashes, funds, balances, signatures, and the other servers' copies. Each is called a *defence*.
 
 use crate::features::chain_strip::hash::{ShortHash, requirement};
-use crate::model::standing::logs::{Log, Logs};
+use crate::model::standing::logs::Logs;
 use crate::model::tamper::{BlockStatus, Tampering};
 use raftbank_bank::bank::{Outcome, Transaction};
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::chain::{Block, BlockError, verify};
+use raftbank_sim::sim::view::Log;
 use raftbank_text::{list, plural};
 
 /// The result of one check.

@@ -30,7 +30,7 @@ impl ClockNote {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::model::queries::leader_id;
+    use crate::model::standing::{Needs, leader_id};
     use crate::testing::{act, fresh, run_ms};
     use raftbank_bank::base::ServerId;
     use raftbank_sim::sim::Simulation;
@@ -46,7 +46,7 @@ mod tests {
     fn settle(simulation: &mut Simulation) -> ServerId {
         run_ms(simulation, 5_000);
         assert_eq!(Awaited::of(simulation.world()), None);
-        leader_id(simulation.world()).expect("a majority is up")
+        leader_id(simulation.world(), Needs::Role).expect("a majority is up")
     }
 
     #[test]

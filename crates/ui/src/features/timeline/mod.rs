@@ -18,10 +18,11 @@ mod view_model;
 pub(crate) use speed::Speed;
 pub use view_model::{gaps, in_rows};
 
-pub use crate::model::command::Seek;
+use crate::model::command::Seek;
 
 use crate::model::command::SearchTab;
-use crate::model::queries::{action_text, running};
+use crate::model::queries::action_text;
+use crate::model::standing::running;
 use crate::model::workspace::axis::Window;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::history::BranchId;
@@ -67,7 +68,7 @@ pub(crate) fn start_time(world: &World) -> Time {
 
 /// The view model of the timeline bar.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TimelineBar {
+pub(crate) struct TimelineBar {
     /// The moment that is shown, without its unit: `2.418`.
     pub now: String,
     /// `s`, `min` or `h`.
@@ -84,7 +85,7 @@ pub struct TimelineBar {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct RunTab {
+pub(crate) struct RunTab {
     pub(crate) tab: SearchTab,
     pub(crate) name: &'static str,
     pub(crate) is_shown: bool,
@@ -92,7 +93,7 @@ pub struct RunTab {
 
 /// The tab of a branch.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Tab {
+pub(crate) struct Tab {
     pub id: BranchId,
     pub name: Rc<str>,
     pub is_shown: bool,
@@ -179,11 +180,11 @@ impl Track {
     }
 
     /// Returns the positions of a time range's ends, clamped to the track.
-    pub fn stretch(&self, window: &Window) -> (f64, f64) {
+    pub(crate) fn stretch(&self, window: &Window) -> (f64, f64) {
         (self.place(window.from), self.place(window.to))
     }
 
-    pub fn place(&self, at: Time) -> f64 {
+    pub(crate) fn place(&self, at: Time) -> f64 {
         let whole = self.scale.since(self.begin).0.max(1) as f64;
         (at.since(self.begin).0 as f64 / whole).min(1.0)
     }
@@ -225,13 +226,13 @@ impl Pin {
 }
 
 /// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
-pub fn branch_name(action: &Action, at: Time) -> String {
+pub(crate) fn branch_name(action: &Action, at: Time) -> String {
     format!("{} at {}", action_text::name(action), seconds(at.0, 1))
 }
 
 /// The playback state that the bar shows.
 #[derive(Clone, Copy)]
-pub struct Playback {
+pub(crate) struct Playback {
     pub(crate) playing: bool,
     pub(crate) speed: Speed,
     /// The achieved speed as a multiple of real time, if it is too low.

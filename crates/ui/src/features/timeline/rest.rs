@@ -99,7 +99,7 @@ fn patience(world: &World, awaited: Awaited) -> Span {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::model::queries::leader_id;
+    use crate::model::standing::{Needs, leader_id};
     use crate::testing::{act, fresh, run_ms};
     use raftbank_sim::sim::Simulation;
 
@@ -142,7 +142,8 @@ mod tests {
         }
 
         fn crash_leader(&mut self) {
-            let leader = leader_id(self.simulation.world()).expect("there is a leader");
+            let leader =
+                leader_id(self.simulation.world(), Needs::Role).expect("there is a leader");
             act(&mut self.simulation, &format!("crash {leader}"));
         }
     }

@@ -28,7 +28,7 @@ impl TimelineBar {
     }
 
     /// Builds the timeline of the viewed branch. During a seek it already shows the target time.
-    pub fn of(branches: &Branches, seek_target: Option<Time>) -> Self {
+    pub(crate) fn of(branches: &Branches, seek_target: Option<Time>) -> Self {
         let (viewed, shown) = (branches.viewed(), branches.shown());
         let end = viewed.history().tip().world().now();
         let now = seek_target.unwrap_or(shown.world().now()).min(end);
@@ -61,7 +61,7 @@ fn tabs(branches: &Branches) -> Vec<Tab> {
 
 impl Track {
     /// Returns the time at the track's right edge, for a run that ends at `end`.
-    pub fn scale(end: Time, is_past: bool) -> Time {
+    pub(crate) fn scale(end: Time, is_past: bool) -> Time {
         let room = if is_past { 1.0 } else { 1.0 + END_MARGIN };
         Time(((end.0 as f64 * room) as u64).max(1))
     }

@@ -4,10 +4,11 @@
 //! could commit it has it.
 
 use super::{Row, RowState};
-use crate::model::queries::{is_refused_in, members, refusals};
+use crate::model::queries::is_refused_in;
+use crate::model::standing::members;
 use crate::model::workspace::requests::CHECK_BALANCE;
 use crate::text::prose::holders;
-use raftbank_bank::bank::{Operation, Outcome, Verdict};
+use raftbank_bank::bank::{Operation, Outcome, Verdict, refusals};
 use raftbank_bank::base::{ClientId, Index, ServerId};
 use raftbank_sim::sim::World;
 use raftbank_sim::sim::view::is_superseded;

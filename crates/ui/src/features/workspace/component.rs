@@ -10,10 +10,10 @@ use super::ledger::component::ledger_view;
 use super::links::component::{links_view, matrix};
 use super::log::component::{lines, log_view};
 use super::safety::component::safety_view;
-use super::spacetime::Kind;
 use super::{Tab, ViewModel, WorkspaceCommand, axis, chain, ledger, links, log};
 use crate::model::command::Command;
 use crate::model::selection::UiState;
+use crate::model::workspace::MessageKind as Kind;
 use crate::platform::browser;
 use crate::platform::screen_size::ScreenSize;
 use crate::widgets::press::{on, press};
@@ -22,9 +22,8 @@ use crate::widgets::{Icon, icon_button};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Renders the workspace. `headline` is the sidebar's, repeated here on narrow screens. In commands
-/// and in the page's state, the workspace is called `dock` or `Work`.
-pub fn workspace_view(
+/// Renders the workspace. `headline` is the sidebar's, repeated here on narrow screens.
+pub(crate) fn workspace_view(
     watch: &UiState,
     views: &[ViewModel],
     headline: &str,
@@ -129,7 +128,7 @@ fn PaneContent(PaneProps { view, send }: &PaneProps) -> Html {
 }
 
 /// Renders the range of visible block indexes, with buttons to page through the rest.
-pub fn heights(tab: Tab, heights: &IndexRange, send: &Callback<Command>) -> Html {
+pub(crate) fn heights(tab: Tab, heights: &IndexRange, send: &Callback<Command>) -> Html {
     let IndexRange { first, last, newest, .. } = *heights;
     if last < first {
         return Html::default();

@@ -3,9 +3,9 @@
 //!
 //! This file reads the whole history of the viewed branch, up to its tip.
 
-use crate::features::workspace::axis::Window;
 use crate::features::workspace::axis::drawing::{Drawing, Label, Plot};
 use crate::features::workspace::axis::style::{Colour, Style};
+use crate::model::workspace::axis::Window;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_sim::sim::history::{Branches, Role, Stretch};
 
@@ -55,9 +55,9 @@ pub enum FaultKind {
 }
 
 impl FaultKind {
-    pub const ALL: [Self; 4] = [Self::Cut, Self::Slow, Self::Down, Self::Paused];
+    pub(crate) const ALL: [Self; 4] = [Self::Cut, Self::Slow, Self::Down, Self::Paused];
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["cut", "slow", "down", "paused"][self as usize]
     }
 }
@@ -66,17 +66,17 @@ impl FaultKind {
 const BAR_HEIGHT: f64 = 18.0;
 
 impl Faults {
-    pub fn of_kind(&self, kind: FaultKind) -> impl Iterator<Item = &Fault> {
+    pub(crate) fn of_kind(&self, kind: FaultKind) -> impl Iterator<Item = &Fault> {
         self.faults.iter().filter(move |fault| fault.kind == kind)
     }
 
-    pub fn kinds(&self) -> impl Iterator<Item = FaultKind> {
+    pub(crate) fn kinds(&self) -> impl Iterator<Item = FaultKind> {
         FaultKind::ALL.into_iter().filter(|kind| self.of_kind(*kind).next().is_some())
     }
 
     /// Draws a row for each leader and each kind of fault. Returns the y coordinate below the last
     /// row.
-    pub fn draw_rows(&self, drawing: &mut Drawing, plot: &Plot, top: f64) -> f64 {
+    pub(crate) fn draw_rows(&self, drawing: &mut Drawing, plot: &Plot, top: f64) -> f64 {
         let mut y = top + BAR_HEIGHT / 2.0;
         let mut leaders: Vec<&str> = Vec::new();
         for period in &self.leader_spans {
@@ -100,7 +100,7 @@ impl Faults {
     }
 
     /// Draws the faults of one kind as a row at `y`, labelled with the kind's name.
-    pub fn draw_kind(&self, drawing: &mut Drawing, plot: &Plot, y: f64, kind: FaultKind) {
+    pub(crate) fn draw_kind(&self, drawing: &mut Drawing, plot: &Plot, y: f64, kind: FaultKind) {
         let name = Label::name(plot.left - 16.0, y + 4.0, kind.name());
         drawing.write(Label { size: 12.0, ink: Colour::OPEN, ..name });
         for fault in self.of_kind(kind) {
@@ -118,7 +118,7 @@ impl Faults {
 
     /// Shades a chart's background during faults, and underlines each leader period in its term's
     /// colour.
-    pub fn draw_behind(&self, drawing: &mut Drawing, plot: &Plot) {
+    pub(crate) fn draw_behind(&self, drawing: &mut Drawing, plot: &Plot) {
         for fault in &self.faults {
             let Some((from, to)) = plot.stretch(fault.from, fault.to) else { continue };
             let shade = Style::fill(Colour::OPEN_SOFT).pale(0.5);
@@ -135,7 +135,7 @@ impl Faults {
 
 impl RoleSpan {
     /// Draws a leader's bar, centred on `y`.
-    pub fn draw_bar(&self, drawing: &mut Drawing, plot: &Plot, (y, height): (f64, f64)) {
+    pub(crate) fn draw_bar(&self, drawing: &mut Drawing, plot: &Plot, (y, height): (f64, f64)) {
         if let Some((from, to)) = plot.stretch(self.from, self.to) {
             let mut bar = drawing.path(Style::fill(Colour::of_term(self.term)));
             bar.rectangle((from, y - height / 2.0), (to, y + height / 2.0));
@@ -143,7 +143,7 @@ impl RoleSpan {
     }
 
     /// Labels a leader's bar with its term if the label fits, covering anything drawn there.
-    pub fn name_bar(&self, drawing: &mut Drawing, plot: &Plot, (y, height): (f64, f64)) {
+    pub(crate) fn name_bar(&self, drawing: &mut Drawing, plot: &Plot, (y, height): (f64, f64)) {
         let Some((from, to)) = plot.stretch(self.from, self.to) else { return };
         let label = format!("leads term {}", self.term);
         let label = Label::new(from + 8.0, y + 4.0, label, Colour::ON_INK).bold();
@@ -157,7 +157,7 @@ impl RoleSpan {
 }
 
 /// Returns a server's roles within a time window, in order.
-pub fn role_spans(
+pub(crate) fn role_spans(
     branches: &Branches,
     server: ServerId,
     window: &Window,
@@ -177,7 +177,7 @@ pub fn role_spans(
 
 impl Faults {
     /// Collects the leader periods and faults that overlap a time window.
-    pub fn of(branches: &Branches, window: &Window) -> Self {
+    pub(crate) fn of(branches: &Branches, window: &Window) -> Self {
         let run = branches.viewed().history();
         let end = run.tip().world().now();
         let seen = |stretch: &Stretch| {

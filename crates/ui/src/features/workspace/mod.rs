@@ -26,7 +26,8 @@ pub mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) mod testing;
 
-pub use crate::model::workspace::{OpenViews, Tab, WorkspaceCommand, WorkspaceState, heights};
+use crate::model::workspace::axis::Window;
+use crate::model::workspace::{Tab, WorkspaceCommand, heights};
 
 use crate::model::selection;
 use axis::drawing::TimeView;
@@ -35,7 +36,7 @@ use std::rc::Rc;
 
 /// The view model of one open tab.
 #[derive(Clone)]
-pub enum ViewModel {
+pub(crate) enum ViewModel {
     Ledger(Rc<ledger::Ledger>),
     Chain(Rc<chain::Chain>),
     Follow(Rc<follow::Follow>),
@@ -49,7 +50,7 @@ pub enum ViewModel {
 
 impl ViewModel {
     /// Builds the view model of a tab for the displayed moment.
-    pub fn of(tab: Tab, branches: &Branches, state: &selection::UiState) -> Self {
+    pub(crate) fn of(tab: Tab, branches: &Branches, state: &selection::UiState) -> Self {
         let (shown, selection) = (branches.shown(), state.selection);
         match tab {
             Tab::Ledger => {
@@ -89,7 +90,7 @@ impl ViewModel {
 
     /// Returns the visible time range, or `None` if the view shows the whole run or has no time
     /// axis.
-    pub fn window(&self) -> Option<axis::Window> {
+    pub(crate) fn window(&self) -> Option<Window> {
         let axis = match self {
             Self::SpaceTime(diagram) => diagram.axis(),
             Self::History(history) => history.axis(),

@@ -1,7 +1,6 @@
 //! Tests that a refused or pending payment never looks paid, in any view.
 
-use super::axis::View;
-use super::axis::drawing::{DIAMOND, REFUSAL, Size, Target, TimeView};
+use super::axis::drawing::{DIAMOND, REFUSAL, Size, TimeView};
 use super::axis::style::Colour;
 use super::axis::svg::inline_svg;
 use super::heights::BlocksPane;
@@ -11,6 +10,8 @@ use crate::features::branches::Comparison;
 use crate::features::inspector::Inspector;
 use crate::features::share::print::Printout;
 use crate::model::selection::{DiagramState, Selection, UiState};
+use crate::model::workspace::FollowState;
+use crate::model::workspace::axis::{Target, View};
 use crate::model::workspace::requests::{RequestStatus, pending};
 use crate::testing::at;
 use crate::widgets::Glyph;
@@ -55,7 +56,7 @@ fn inspect(bank: &Bank, selection: Option<Selection>, question: Option<Question>
 fn follow_marks_refused_and_pending_payments() {
     let mut text = String::new();
     for bank in [answered(10), answered(150), answered(500), paying(10, 50)] {
-        let view = follow::view_model::view(bank.shown(), follow::FollowState::default());
+        let view = follow::view_model::view(bank.shown(), FollowState::default());
         let (request, chart) = (&view.requests[0], view.waterfall.expect("it is followed"));
         let last =
             chart.rows.last().and_then(|row| row.bars.last()).map(|bar| bar.activity.class());

@@ -1,6 +1,6 @@
 //! Test fixtures for view models: small simulated clusters with a history that tests can branch.
 
-use crate::model::queries::leader_id;
+use crate::model::standing::{Needs, leader_id};
 use crate::testing::history_of;
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::MemoryDisk;
@@ -82,7 +82,7 @@ pub(crate) fn act(bank: &mut Bank, action: &str) {
 pub(crate) fn with_diverged_leader() -> (Bank, ServerId) {
     let mut bank = bank();
     advance(&mut bank, 2_000);
-    let old = leader_id(bank.shown().world()).expect("there is a leader");
+    let old = leader_id(bank.shown().world(), Needs::Role).expect("there is a leader");
     act(&mut bank, "Alice: transfer Bob 5");
     advance(&mut bank, 500);
     act(&mut bank, &format!("isolate {old}"));

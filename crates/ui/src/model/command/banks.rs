@@ -6,7 +6,7 @@ use std::fmt;
 /// The identifier of one of the user's banks. It stays the same when the bank is left or renamed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct BankId(pub(crate) String);
+pub(crate) struct BankId(pub(crate) String);
 
 impl BankId {
     pub(crate) fn from_number(number: u64) -> Self {
@@ -22,7 +22,7 @@ impl fmt::Display for BankId {
 
 /// A command for the list of banks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BanksCommand {
+pub(crate) enum BanksCommand {
     Open(BankId),
     Rename(BankId, String),
     Download(BankId),

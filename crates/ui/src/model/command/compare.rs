@@ -4,7 +4,7 @@
 use raftbank_nakamoto::{Example, Settings};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CompareCommand {
+pub(crate) enum CompareCommand {
     /// Opens the steps of the double spend. If a shared run or a lesson is shown, compares that.
     Open,
     /// Opens the steps of the double spend.

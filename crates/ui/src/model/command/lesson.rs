@@ -2,7 +2,7 @@
 //! goal.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LessonCommand {
+pub(crate) enum LessonCommand {
     /// Plays the current step, skips to its end, or moves to the next one.
     Next,
     /// Returns to the start of this step, or of the previous one.

@@ -4,7 +4,7 @@ use crate::model::settings::Choice;
 
 /// A command from the Settings panels.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SettingsCommand {
+pub(crate) enum SettingsCommand {
     /// Replaces the text of a field. Nothing is applied yet.
     Edit(Field, String),
     EditSeed(String),
@@ -23,7 +23,7 @@ pub enum SettingsCommand {
 
 /// A setting that can be typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Field {
+pub(crate) enum Field {
     DelayMin,
     DelayMax,
     Loss,

@@ -8,7 +8,7 @@ use raftbank_text::list_or_nobody;
 use raftbank_why::took;
 
 /// Names an action in a short sentence without a full stop: `Alice pays`.
-pub fn name(action: &Action) -> String {
+pub(crate) fn name(action: &Action) -> String {
     match *action {
         Action::Crash { server } => format!("{server} crashes"),
         Action::Restart { server } => format!("{server} restarts"),

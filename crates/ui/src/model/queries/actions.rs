@@ -1,7 +1,8 @@
 //! The default actions behind buttons and shortcuts, worked out for the current world.
 
-use super::{client_ids, leader_id, most_advanced};
+use super::client_ids;
 use crate::model::standing::repair::{is_damaged, needs_repair};
+use crate::model::standing::{Needs, leader_id, most_advanced};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{ClientId, Endpoint, ServerId, majority};
 use raftbank_bank::channel::Groups;
@@ -14,7 +15,7 @@ pub(crate) const AMOUNT: u64 = 10;
 /// Returns the default payment and its label (`Pay Bob 10`): the second client is paid by the first
 /// other client who can afford it. If nobody can, the first one tries. Returns `None` if there is
 /// only one client.
-pub fn pay(world: &World) -> Option<(String, Action)> {
+pub(crate) fn pay(world: &World) -> Option<(String, Action)> {
     default_payment(world).map(|(words, action)| (capitalize(&words), action))
 }
 
@@ -36,7 +37,7 @@ pub(crate) fn can_afford(world: &World, client: ClientId) -> bool {
 
 /// The action that brings a server back.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Remedy {
+pub(crate) struct Remedy {
     pub(crate) server: ServerId,
     /// `Restart`, `Resume` or `Repair`.
     pub(crate) verb: &'static str,
@@ -63,7 +64,7 @@ pub(crate) fn remedy(world: &World, server: ServerId) -> Option<Remedy> {
 }
 
 /// Whether the network has a partition or a cut link.
-pub fn is_cut(world: &World) -> bool {
+pub(crate) fn is_cut(world: &World) -> bool {
     world.channel().groups().is_some() || world.channel().cuts().next().is_some()
 }
 
@@ -72,14 +73,14 @@ pub fn is_cut(world: &World) -> bool {
 ///
 /// The minority is the leader and its neighbours in the ring, so that it is one island in the
 /// diagram. It takes no neighbour that the rest needs in order to elect a new leader.
-pub fn minority_partition(world: &World) -> Option<Groups> {
+pub(crate) fn minority_partition(world: &World) -> Option<Groups> {
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     if is_cut(world) || servers.len() < 2 {
         return None;
     }
 
     // List the servers backwards around the diagram's ring, starting with the leader.
-    let leader = leader_id(world).unwrap_or(servers[0]);
+    let leader = leader_id(world, Needs::Role).unwrap_or(servers[0]);
     let position = servers.iter().position(|id| *id == leader).unwrap_or_default();
     let (up_to_leader, after_leader) = servers.split_at(position + 1);
     let ring: Vec<ServerId> = after_leader.iter().chain(up_to_leader).rev().copied().collect();
@@ -101,6 +102,7 @@ pub fn minority_partition(world: &World) -> Option<Groups> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
+    use crate::model::standing::Needs;
     use crate::testing::{act, new_simulation, play, run_ms};
     use raftbank_sim::sim::Config;
 
@@ -114,7 +116,7 @@ mod tests {
     fn the_partition_leaves_the_leader_without_a_majority() {
         for servers in 2..=9 {
             let world = world(servers, 2);
-            let leader = leader_id(&world).expect("there is a leader by now");
+            let leader = leader_id(&world, Needs::Role).expect("there is a leader by now");
             let groups = minority_partition(&world).expect("the network is not partitioned yet");
             let with_leader = groups.iter().find(|group| group.contains(&Endpoint::Server(leader)));
             let minority = with_leader.expect("it is in a group").len();
@@ -133,11 +135,14 @@ mod tests {
             let mut simulation = new_simulation(Config::default(), 7);
             act(&mut simulation, &format!("crash {down}"));
             run_ms(&mut simulation, 2_000);
-            let old = leader_id(simulation.world()).expect("there is a leader by now");
+            let old = leader_id(simulation.world(), Needs::Role).expect("there is a leader by now");
             let groups = minority_partition(simulation.world()).expect("nothing is cut");
             simulation.act(Action::Partition { groups }).expect("the action is accepted");
             run_ms(&mut simulation, 3_000);
-            assert!(leader_id(simulation.world()).is_some_and(|new| new != old), "{down}");
+            assert!(
+                leader_id(simulation.world(), Needs::Role).is_some_and(|new| new != old),
+                "{down}"
+            );
         }
     }
 

@@ -49,13 +49,13 @@ impl Condition {
         Self::from_status(&status)
     }
 
-    pub fn of(world: &World, id: ServerId, node: &Node) -> Self {
+    pub(crate) fn of(world: &World, id: ServerId, node: &Node) -> Self {
         let view = world.view();
         view.server(id).map_or(Self::stopped(node), |server| Self::in_view(&view, server))
     }
 
     /// Returns the condition of a node that is down.
-    pub fn stopped(node: &Node) -> Self {
+    pub(crate) fn stopped(node: &Node) -> Self {
         node.down().map_or(Self::Unknown, |down| Self::from_outage(&Outage::of(down)))
     }
 
@@ -67,7 +67,7 @@ impl Condition {
         }
     }
 
-    pub fn is_up(self) -> bool {
+    pub(crate) fn is_up(self) -> bool {
         !matches!(self, Self::Down | Self::DiskFull | Self::Unreadable)
     }
 
@@ -82,16 +82,6 @@ impl Condition {
             Self::DiskFull => "disk full",
             Self::Unreadable => "unreadable",
             Self::Unknown => "role unknown",
-        }
-    }
-
-    /// Returns the label in the form of a CSS class, except that `Unknown` yields two words. The
-    /// page does not call this: the diagram's `server_class` chooses a server's classes.
-    pub fn class(self) -> &'static str {
-        match self {
-            Self::DiskFull => "disk-full",
-            Self::Outsider => "outsider",
-            other => other.word(),
         }
     }
 }

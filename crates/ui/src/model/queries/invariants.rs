@@ -2,7 +2,7 @@
 
 use raftbank_sim::check::Property;
 
-pub fn sentence(property: Property) -> &'static str {
+pub(crate) fn sentence(property: Property) -> &'static str {
     match property {
         Property::ElectionSafety => "No term ever has two leaders.",
         Property::LeaderAppendOnly => {

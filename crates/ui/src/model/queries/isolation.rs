@@ -6,7 +6,7 @@ use raftbank_sim::sim::{Action, World};
 
 /// Returns the actions that reconnect a server. Other isolated servers stay isolated, unless there
 /// is no other server to join.
-pub fn rejoin(world: &World, id: ServerId) -> Vec<Action> {
+pub(crate) fn rejoin(world: &World, id: ServerId) -> Vec<Action> {
     let peers = peers(world, id);
     let mut actions = restore_links(world, id, &peers);
     actions.extend(regroup(world, Endpoint::Server(id), &peers));

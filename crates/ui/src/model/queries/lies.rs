@@ -17,19 +17,19 @@ pub(crate) fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
 
 /// Whether to call a convicted server a liar. Without a safety rule, an honest server may
 /// contradict itself, so then only servers that were told to lie are accused.
-pub fn is_accused(world: &World, convicted: ServerId) -> bool {
+pub(crate) fn is_accused(world: &World, convicted: ServerId) -> bool {
     // A server's tricks are the ways in which the user has told it to lie.
     let lies = world.node(convicted).is_some_and(|node| !node.tricks().is_empty());
     lies || super::rules::are_safe(world.config().rules)
 }
 
 /// Returns the servers that have provably contradicted themselves.
-pub fn liars(simulation: &Simulation) -> Set<ServerId> {
+pub(crate) fn liars(simulation: &Simulation) -> Set<ServerId> {
     proved(simulation).map(|lie| lie.liar).collect()
 }
 
 /// Returns the conflicting blocks that a liar has signed, as long as both are held by some server.
-pub fn disputed(simulation: &Simulation) -> Vec<&Block> {
+pub(crate) fn disputed(simulation: &Simulation) -> Vec<&Block> {
     let find = |text: &Text| match text {
         Text::Block(id) => find(simulation.world(), id),
         _ => None,
@@ -40,13 +40,13 @@ pub fn disputed(simulation: &Simulation) -> Vec<&Block> {
 }
 
 /// Finds a block in any running server's log.
-pub fn find<'a>(world: &'a World, id: &BlockId) -> Option<&'a Block> {
+pub(crate) fn find<'a>(world: &'a World, id: &BlockId) -> Option<&'a Block> {
     let mut blocks = super::running(world).filter_map(|server| server.block_at(id.height));
     blocks.find(|block| block.hash() == id.hash)
 }
 
 /// Summarises a block's payments: `Alice pays Bob 4`, `nobody pays`.
-pub fn payments(block: &Block) -> String {
+pub(crate) fn payments(block: &Block) -> String {
     match &block.body().transactions[..] {
         [] => "nobody pays".to_owned(),
         [one] => format!("{} pays {} {}", one.from(), one.to, one.amount),

@@ -1,6 +1,6 @@
 //! Words a [`Loss`], for the alarm, the attacks, the challenge, the tracker and the cards.
 
-use crate::model::standing::{Loss, LossKind, Losses, Expected};
+use crate::model::standing::{Expected, Loss, LossKind, Losses};
 use crate::text::prose::{block, count_in_words};
 use raftbank_text::thousands;
 

@@ -1,6 +1,6 @@
 //! Membership changes: those that the page offers, and the words for one that is under way.
 
-use super::leader;
+use crate::model::standing::{Needs, leader};
 use raftbank_bank::base::{Membership, ServerId, Set};
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, World};
@@ -9,8 +9,8 @@ use raftbank_view::{ClusterView, ServerView, Tally};
 use raftbank_why::server_state::MemberKind;
 
 /// Returns the action that removes a server from the cluster, if it is a member and others remain.
-pub fn remove_member(world: &World, id: ServerId) -> Option<Action> {
-    let members = leader(world)?.raft().membership();
+pub(crate) fn remove_member(world: &World, id: ServerId) -> Option<Action> {
+    let members = leader(world, Needs::Role)?.raft().membership();
     let action = Action::Members { membership: with_member(members, id, false, false)? };
     (members.contains(id) && world.check(&action).is_ok()).then_some(action)
 }

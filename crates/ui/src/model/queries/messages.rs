@@ -10,7 +10,7 @@ use raftbank_raft::{AppendOutcome, Message};
 use raftbank_sim::sim::World;
 
 /// Names a message in a few words: `heartbeat`, `block 8`.
-pub fn name(packet: &Packet) -> String {
+pub(crate) fn name(packet: &Packet) -> String {
     let message = match packet {
         Packet::Raft(message, _) => message,
         Packet::Request(request) | Packet::Relay { request, .. } => {
@@ -52,7 +52,7 @@ pub(crate) fn refusal(packet: &Packet) -> Option<&'static str> {
 }
 
 /// Adds an indefinite article to a name that needs one: `a heartbeat`, but `block 8`.
-pub fn with_article(name: &str) -> String {
+pub(crate) fn with_article(name: &str) -> String {
     match name.chars().next() {
         Some('b') if name.starts_with("block") => name.to_owned(),
         Some('“') if name.ends_with('”') => name.to_owned(),
@@ -61,7 +61,7 @@ pub fn with_article(name: &str) -> String {
     }
 }
 
-pub fn request_name(request: &Request) -> &'static str {
+pub(crate) fn request_name(request: &Request) -> &'static str {
     match request.operation {
         Operation::Transfer { .. } => "payment",
         Operation::Balance => "balance request",
@@ -69,7 +69,7 @@ pub fn request_name(request: &Request) -> &'static str {
 }
 
 /// Names a range of blocks: `block 8`, `blocks 8 to 10`.
-pub fn blocks(entries: &[Block]) -> String {
+pub(crate) fn blocks(entries: &[Block]) -> String {
     match entries {
         [] => "no blocks".to_owned(),
         [one] => format!("block {}", one.height()),
@@ -78,7 +78,7 @@ pub fn blocks(entries: &[Block]) -> String {
 }
 
 /// Explains why a message to `to` was dropped, as the end of a sentence.
-pub fn drop_reason(to: impl std::fmt::Display, reason: DropReason) -> String {
+pub(crate) fn drop_reason(to: impl std::fmt::Display, reason: DropReason) -> String {
     match reason {
         DropReason::Cut => "the link is cut".to_owned(),
         DropReason::Partition => "they are in different groups".to_owned(),
@@ -91,6 +91,6 @@ pub fn drop_reason(to: impl std::fmt::Display, reason: DropReason) -> String {
 }
 
 /// Returns the time by which a click delays a message: long enough to be seen.
-pub fn visible_delay(world: &World) -> Span {
+pub(crate) fn visible_delay(world: &World) -> Span {
     world.channel().settings().delay_max.max(Span::ms(100))
 }

@@ -17,15 +17,12 @@ pub(crate) mod messages;
 pub(crate) mod regroup;
 pub(crate) mod rules;
 
-pub use super::standing::members;
-pub(crate) use super::standing::{is_paid_in, running};
-pub use crate::widgets::entry::term_tint;
+use super::standing::{members, running};
 pub use condition::{Condition, term_and_commit};
-pub(crate) use raftbank_bank::bank::refusals;
+use raftbank_bank::bank::refusals;
 
 use super::standing::logs::Logs;
 use super::standing::main_chain::MainChain;
-use super::standing::{self, Needs};
 use raftbank_bank::bank::{Operation, Outcome, RequestId, Seen};
 use raftbank_bank::base::{ClientId, Index, ServerId};
 use raftbank_bank::chain::Block;
@@ -36,21 +33,7 @@ use raftbank_sim::sim::{Simulation, World};
 use raftbank_view::Tally;
 use raftbank_why::holds_request;
 
-/// Returns the server that has the leader's role in the latest term. It may be unable to commit.
-pub fn leader(world: &World) -> Option<&Server> {
-    standing::leader(world, Needs::Role)
-}
-
-pub fn leader_id(world: &World) -> Option<ServerId> {
-    leader(world).map(Server::id)
-}
-
-/// Returns the running server with the newest committed chain.
-pub fn most_advanced(world: &World) -> Option<&Server> {
-    standing::newest_committed(running(world))
-}
-
-pub fn voters_up(world: &World) -> Vec<&Server> {
+pub(crate) fn voters_up(world: &World) -> Vec<&Server> {
     let members = members(world);
     running(world).filter(|server| members.is_voter(server.id())).collect()
 }
@@ -63,25 +46,20 @@ pub(crate) fn block_copies(simulation: &Simulation, block: &Block) -> Tally {
 }
 
 /// Lists the voters that hold a block, for a caller that has only the world.
-pub fn copies(world: &World, block: &Block) -> Vec<ServerId> {
+pub(crate) fn copies(world: &World, block: &Block) -> Vec<ServerId> {
     let index = block.height();
     let copies = with_logs(world, None, |_| index.0..=index.0).copies(index, block.into());
     copies.into_iter().flat_map(|copies| copies.counted).collect()
 }
 
 /// Returns the size of the smallest quorum.
-pub fn votes_needed(world: &World) -> usize {
+pub(crate) fn votes_needed(world: &World) -> usize {
     Tally::of(&members(world), |_| false).missing()
-}
-
-/// Counts the voters that a server can reach.
-pub fn voters_reached(world: &World, id: ServerId) -> usize {
-    world.view().reach(id).map_or(0, |reach| reach.counted.len())
 }
 
 /// Predicts a client's balance once the newest blocks are committed. Its unanswered payments that
 /// are only in another log, such as a partitioned leader's, are subtracted too.
-pub fn pending_balance(world: &World, id: ClientId) -> Option<u64> {
+pub(crate) fn pending_balance(world: &World, id: ClientId) -> Option<u64> {
     let logs = Logs::of(world);
     let ledger = MainChain::of(&logs).server()?.pending_ledger();
 
@@ -117,15 +95,15 @@ pub(crate) fn is_refused_in(block: &Block, id: RequestId) -> bool {
     block.receipts().any(|(payment, outcome)| payment.id == id && outcome != Outcome::Applied)
 }
 
-pub fn can_talk(world: &World, one: ServerId, other: ServerId) -> bool {
+pub(crate) fn can_talk(world: &World, one: ServerId, other: ServerId) -> bool {
     !world.view().is_cut(one, other)
 }
 
-pub fn client_ids(world: &World) -> Vec<ClientId> {
+pub(crate) fn client_ids(world: &World) -> Vec<ClientId> {
     world.clients().map(|client| client.id()).collect()
 }
 
 /// Returns the groups of servers that can reach each other. Without a partition there is one.
-pub fn groups(world: &World) -> Vec<Vec<ServerId>> {
+pub(crate) fn groups(world: &World) -> Vec<Vec<ServerId>> {
     world.view().groups()
 }

@@ -7,7 +7,7 @@ use raftbank_sim::sim::{Action, World};
 
 /// The destination of a moved server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Destination {
+pub(crate) enum Destination {
     /// The group at this position.
     To(usize),
     Alone,

@@ -5,17 +5,17 @@ use raftbank_bank::base::{Rule, Rules};
 use raftbank_scenario::library::{self, Entry};
 
 /// Returns the rule as an instruction to a server.
-pub fn label(rule: Rule) -> &'static str {
+pub(crate) fn label(rule: Rule) -> &'static str {
     texts(rule)[0]
 }
 
 /// Says what can go wrong without the rule.
-pub fn risk(rule: Rule) -> &'static str {
+pub(crate) fn risk(rule: Rule) -> &'static str {
     texts(rule)[1]
 }
 
 /// Returns the lesson that shows that failure, if the library has one.
-pub fn demo_lesson(rule: Rule) -> Option<&'static Entry> {
+pub(crate) fn demo_lesson(rule: Rule) -> Option<&'static Entry> {
     library::find(&rule.name().replace('-', "_"))
 }
 

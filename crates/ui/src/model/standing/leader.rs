@@ -36,6 +36,10 @@ pub(crate) fn leader(world: &World, needs: Needs) -> Option<&Server> {
     leader_in(world, &world.view(), needs)
 }
 
+pub(crate) fn leader_id(world: &World, needs: Needs) -> Option<ServerId> {
+    leader(world, needs).map(Server::id)
+}
+
 /// Like [`leader()`], for a caller that already has the world's view.
 pub(crate) fn leader_in<'a>(
     world: &'a World,

@@ -1,17 +1,16 @@
 //! Whole blocks from every server's log, for the views that show their content. The log of a server
 //! that is down is read from its disk.
 
-pub use raftbank_sim::sim::view::{Held, Log};
+use raftbank_sim::sim::view::{Held, Log};
 
 use super::{BankChain, Needs, leader};
 use raftbank_bank::base::{AccountId, Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Server;
-use raftbank_raft::Progress;
 use raftbank_sim::sim::{Simulation, World};
 
 /// All servers' logs at one moment.
-pub struct Logs<'a> {
+pub(crate) struct Logs<'a> {
     pub all: Vec<Log<'a>>,
     /// The leader, whose log the others are compared with.
     pub reference: Option<&'a Server>,
@@ -21,7 +20,7 @@ pub struct Logs<'a> {
 }
 
 impl<'a> Logs<'a> {
-    pub fn of(world: &'a World) -> Self {
+    pub(crate) fn of(world: &'a World) -> Self {
         let all = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
         Self { all, reference: leader(world, Needs::Role), world, chain: None }
     }
@@ -32,12 +31,12 @@ impl<'a> Logs<'a> {
         Self { chain: Some(BankChain::of(simulation)), ..Self::of(simulation.world()) }
     }
 
-    pub fn get(&self, id: ServerId) -> Option<&Log<'a>> {
+    pub(crate) fn get(&self, id: ServerId) -> Option<&Log<'a>> {
         self.all.iter().find(|log| log.id == id)
     }
 
     /// Returns what a log holds at an index.
-    pub fn at(&self, log: &Log, index: Index) -> Held {
+    pub(crate) fn at(&self, log: &Log, index: Index) -> Held {
         // The leader's block is passed along so that an equal block on a disk need not be parsed
         // again.
         let like = self.reference.and_then(|server| server.block_at(index));
@@ -50,7 +49,7 @@ impl<'a> Logs<'a> {
     }
 
     /// Returns the leader's block at an index, or else the committed one.
-    pub fn agreed(&self, index: Index) -> Option<Block> {
+    pub(crate) fn agreed(&self, index: Index) -> Option<Block> {
         // Prefer the leader's block, then that of the committed chain, and last that of any
         // server which has committed this index.
         let known = self.reference.and_then(|leader| leader.block_at(index));
@@ -78,18 +77,8 @@ impl<'a> Logs<'a> {
         self.chain?.observed().balance_at(account, index)
     }
 
-    /// Returns the highest index in any log.
-    pub fn tip(&self) -> Index {
-        self.all.iter().map(|log| log.last).max().unwrap_or_default()
-    }
-
-    /// Returns the leader's record of how far a server's log matches its own.
-    pub fn progress(&self, id: ServerId) -> Option<&'a Progress> {
-        self.reference?.raft().progress(id)
-    }
-
     /// Returns the lowest index at which any log begins: 0, or the last block of a snapshot.
-    pub fn lowest(&self) -> Index {
+    pub(crate) fn lowest(&self) -> Index {
         self.all.iter().map(|log| log.base).min().unwrap_or_default()
     }
 }

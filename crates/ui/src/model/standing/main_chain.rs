@@ -6,13 +6,14 @@
 //! up-to-date one (Raft paper §5.4.1), which is normally the leader's. Blocks that other servers
 //! hold instead are forks.
 
-use super::logs::{Log, Logs};
+use super::logs::Logs;
 use super::{BankChain, is_paid_in};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Index, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Mining, Server};
 use raftbank_raft::Role;
+use raftbank_sim::sim::view::Log;
 
 /// The number of blocks that are searched for a payment.
 const SEARCH_MAX: usize = 64;

@@ -40,18 +40,23 @@ mod tests;
 pub(crate) use awaited::Awaited;
 pub(crate) use chain::{BankChain, can_extend, is_paid_in, newest_committed, paid};
 pub(crate) use headline::{Absence, Claim, Headline, Spoiled};
-pub(crate) use leader::{Contacts, Needs, leader, leader_in};
+pub(crate) use leader::{Contacts, Needs, leader, leader_id, leader_in};
 pub(crate) use money::{Expected, Loss, LossKind, Losses, violation_about_money};
 
 use raftbank_bank::base::Membership;
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::World;
 
+/// Returns the running server with the newest committed chain.
+pub(crate) fn most_advanced(world: &World) -> Option<&Server> {
+    newest_committed(running(world))
+}
+
 /// Iterates over the servers that are up, including paused ones.
 pub(crate) fn running(world: &World) -> impl Iterator<Item = &Server> {
     world.nodes().filter_map(|(_, node)| node.server())
 }
 
-pub fn members(world: &World) -> Membership {
+pub(crate) fn members(world: &World) -> Membership {
     world.view().members().expect("a world knows its members").clone()
 }

@@ -11,7 +11,7 @@
 //! nothing, but give no sum: see [`violation_about_money`].
 
 use super::chain::{differ, paid};
-use super::logs::{Log, Logs};
+use super::logs::Logs;
 use super::{BankChain, Needs, leader, running};
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{AccountId, Index};
@@ -19,6 +19,7 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_sim::check::{Property, Violation};
 use raftbank_sim::sim::Simulation;
+use raftbank_sim::sim::view::Log;
 use std::cell::OnceCell;
 
 /// The number of blocks at the end of each committed chain that are compared with the bank's.

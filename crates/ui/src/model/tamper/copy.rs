@@ -4,11 +4,12 @@
 //! server, so the result follows an undo or a repair.
 
 use super::{BlockStatus, Tampering};
-use crate::model::standing::logs::{Held, Log, Logs};
+use crate::model::standing::logs::Logs;
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::{Block, forge};
 use raftbank_bank::disk::layout::ServerKey;
+use raftbank_sim::sim::view::{Held, Log};
 use serde::Deserialize;
 use std::ops::RangeInclusive;
 

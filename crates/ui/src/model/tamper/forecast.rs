@@ -11,7 +11,7 @@ use raftbank_sim::trace::StopReason;
 
 /// The state of the server whose disk was tampered with.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reaction {
+pub(crate) enum Reaction {
     /// It is down, and has not read its disk.
     Down,
     /// It refuses to start. `block` is the one that failed a check, unless another record did.

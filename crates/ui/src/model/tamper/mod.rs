@@ -11,7 +11,7 @@ mod forecast;
 
 pub(crate) use forecast::Reaction;
 
-use crate::model::standing::logs::{Log, Logs};
+use crate::model::standing::logs::Logs;
 use crate::model::standing::paid;
 use crate::text::input;
 use raftbank_bank::bank::{Ledger, Transaction};
@@ -20,13 +20,14 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::chain::forge::{self, Forgery};
 use raftbank_bank::disk::Disk;
 use raftbank_bank::disk::layout::ServerKey;
+use raftbank_sim::sim::view::Log;
 use raftbank_sim::sim::{Action, World};
 
 /// The limit on the expected number of hashes for mining again. More would take minutes.
 const ATTEMPTS_MAX: u64 = 1 << 24;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TamperCommand {
+pub(crate) enum TamperCommand {
     /// Starts editing a server's block. A block that cannot be edited is selected.
     Begin(ServerId, Index),
     /// Sets the amount, as typed, of the block's payment at this index.
@@ -52,7 +53,7 @@ pub enum TamperCommand {
 
 /// An edit of one stored block that is in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tampering {
+pub(crate) struct Tampering {
     pub server: ServerId,
     /// The block before the edit.
     pub original: Block,
@@ -84,7 +85,7 @@ pub struct TamperedCopy {
 
 /// The status of a block in the edited chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BlockStatus {
+pub(crate) enum BlockStatus {
     /// Its parent hash matches.
     Fits,
     /// The block was edited, and not mined again.
@@ -99,7 +100,7 @@ pub enum BlockStatus {
 impl Tampering {
     /// Starts editing a block. Returns `None` unless it has a payment and the server still has its
     /// parent.
-    pub fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
+    pub(crate) fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
         let logs = Logs::of(world);
         let log = logs.get(server)?;
         let original = logs.at(log, index).block()?;
@@ -157,11 +158,11 @@ impl Tampering {
         !self.is_written() || self.is_in_effect(world)
     }
 
-    pub fn height(&self) -> Index {
+    pub(crate) fn height(&self) -> Index {
         self.original.height()
     }
 
-    pub fn is_written(&self) -> bool {
+    pub(crate) fn is_written(&self) -> bool {
         !self.restore.is_empty()
     }
 
@@ -184,14 +185,14 @@ impl Tampering {
     }
 
     /// Returns the original payments, each with its new amount or the error in the typed text.
-    pub fn payments(&self) -> impl Iterator<Item = (&Transaction, Result<u64, String>)> {
+    pub(crate) fn payments(&self) -> impl Iterator<Item = (&Transaction, Result<u64, String>)> {
         let amounts = self.amounts.iter().map(|typed| input::amount(typed));
         self.original.body().transactions.iter().zip(amounts)
     }
 
     /// Returns the block with its new amounts and nothing else changed. Returns `None` if no amount
     /// has changed or one is invalid.
-    pub fn edited(&self) -> Option<Block> {
+    pub(crate) fn edited(&self) -> Option<Block> {
         let mut block = self.original.clone();
         for (position, (payment, amount)) in self.payments().enumerate() {
             let changed = Transaction { amount: amount.ok()?, ..*payment };
@@ -204,7 +205,7 @@ impl Tampering {
 
     /// Returns the blocks that a write puts on the disk. They keep their old signatures, because a
     /// forger cannot make new ones.
-    pub fn changed(&self) -> Vec<Block> {
+    pub(crate) fn changed(&self) -> Vec<Block> {
         if !self.mined.is_empty() {
             return self.mined.clone();
         }
@@ -214,14 +215,14 @@ impl Tampering {
 
     /// Returns the blocks from the edited one to the tip, each with its status. There are none
     /// unless the server's copy, with the edit, differs from the original.
-    pub fn links(&self, logs: &Logs) -> Vec<(Block, BlockStatus)> {
+    pub(crate) fn links(&self, logs: &Logs) -> Vec<(Block, BlockStatus)> {
         let blocks = copy::read(logs, self.server, Some(self), self.height().0..=u64::MAX);
         let is_tampered = blocks.first().is_some_and(|(block, _)| self.changed().contains(block));
         if is_tampered { blocks } else { Vec::new() }
     }
 
     /// Compares the tampered copy with the real one. Returns `None` while they are the same.
-    pub fn differences(&self, logs: &Logs) -> Option<TamperedCopy> {
+    pub(crate) fn differences(&self, logs: &Logs) -> Option<TamperedCopy> {
         let links = self.links(logs);
         links.first()?;
 
@@ -259,7 +260,7 @@ impl Tampering {
     }
 
     /// Returns the expected number of hashes needed to mine this many blocks.
-    pub fn attempts(&self, blocks: usize) -> u64 {
+    pub(crate) fn attempts(&self, blocks: usize) -> u64 {
         (blocks as u64).saturating_mul(1 << self.original.header().difficulty)
     }
 
@@ -320,7 +321,7 @@ impl Tampering {
     }
 
     /// Returns the actions that write the changed blocks to the disk, and those that undo them.
-    pub fn writes(&self, world: &World) -> (Vec<Action>, Vec<Action>) {
+    pub(crate) fn writes(&self, world: &World) -> (Vec<Action>, Vec<Action>) {
         let (server, disk) = (self.server, world.node(self.server).map(|node| node.disk()));
         let write = |block: &Block| {
             let key = ServerKey::Block(block.height()).to_string();
@@ -352,7 +353,7 @@ fn state_at(world: &World, logs: &Logs, log: &Log, index: Index) -> Option<(Bloc
 }
 
 /// Executes a block's transactions. Invalid ones are skipped.
-pub fn execute(ledger: &mut Ledger, block: &Block) {
+pub(crate) fn execute(ledger: &mut Ledger, block: &Block) {
     for transaction in &block.body().transactions {
         let _ = ledger.execute(transaction, block.height());
     }

@@ -70,7 +70,7 @@ pub enum Target {
 
 impl View {
     /// Returns a view of the same length that follows the current moment.
-    pub fn following(self) -> Self {
+    pub(crate) fn following(self) -> Self {
         match self {
             Self::Fixed { window, .. } => Self::Latest(window.span()),
             other => other,
@@ -116,7 +116,7 @@ impl Axis {
 
     /// Scales the range by `factor`, and moves the time at the fraction `from` of the width to the
     /// fraction `to`.
-    pub fn moved(&self, factor: f64, from: f64, to: f64) -> View {
+    pub(crate) fn moved(&self, factor: f64, from: f64, to: f64) -> View {
         let all = whole(&self.horizon);
         let old_span = self.window.span().0 as f64;
         let span = (old_span * factor).clamp(SPAN_SHORTEST, all.span().0.max(1) as f64);
@@ -134,7 +134,7 @@ impl Axis {
     }
 
     /// Moves the range towards later times by a fraction of its width.
-    pub fn panned(&self, part: f64) -> View {
+    pub(crate) fn panned(&self, part: f64) -> View {
         self.moved(1.0, part, 0.0)
     }
 
@@ -190,17 +190,17 @@ impl Window {
     }
 
     /// Returns the time at a fraction of the width.
-    pub fn at(&self, part: f64) -> Time {
+    pub(crate) fn at(&self, part: f64) -> Time {
         Time((self.from.0 as f64 + self.span().0 as f64 * part).max(0.0).round() as u64)
     }
 
     /// Maps a time to a fraction of the width: 0 at the left edge and 1 at the right. Not clamped.
-    pub fn place(&self, time: Time) -> f64 {
+    pub(crate) fn place(&self, time: Time) -> f64 {
         (time.0 as f64 - self.from.0 as f64) / self.span().0.max(1) as f64
     }
 
     /// Returns at most `most` ticks at round times, with their labels.
-    pub fn ticks(&self, most: u32) -> Vec<(Time, String)> {
+    pub(crate) fn ticks(&self, most: u32) -> Vec<(Time, String)> {
         let step = round_step(self.span(), most).0;
         let first = self.from.0.div_ceil(step) * step;
         let times = (first..=self.to.0).step_by(usize::try_from(step).unwrap_or(usize::MAX));
@@ -208,14 +208,14 @@ impl Window {
     }
 
     /// Describes the range for screen readers: `1.2 s to 2.2 s`.
-    pub fn words(&self) -> String {
+    pub(crate) fn words(&self) -> String {
         use crate::text::time::format_time;
         format!("{} to {}", format_time(self.from), format_time(self.to))
     }
 }
 
 /// Returns the smallest round step that fits into `whole` fewer than `most` times.
-pub fn round_step(whole: Span, most: u32) -> Span {
+pub(crate) fn round_step(whole: Span, most: u32) -> Span {
     let least = whole.0 / u64::from(most.max(1)) + 1;
     let mut steps = STEPS_US.into_iter().chain(STEPS_S.map(|step| step * 1_000_000));
     Span(steps.find(|step| *step >= least).unwrap_or(least))
@@ -244,7 +244,7 @@ fn tick_label(at: u64, step: u64) -> String {
 /// Returns the simulation whose trace the views show. That is the branch's tip, so that the events
 /// after a past moment are visible too. If the tip's trace has dropped that moment, it is the
 /// simulation at the moment itself.
-pub fn source(branches: &Branches) -> &Simulation {
+pub(crate) fn source(branches: &Branches) -> &Simulation {
     let viewed = branches.viewed();
     let (tip, shown) = (viewed.history().tip(), viewed.shown());
     let oldest = tip.trace().iter().next().map_or(tip.world().now(), |event| event.at);
@@ -253,7 +253,7 @@ pub fn source(branches: &Branches) -> &Simulation {
 
 impl TimeBounds {
     /// Returns the range that the viewed branch's trace still covers.
-    pub fn of(branches: &Branches) -> Self {
+    pub(crate) fn of(branches: &Branches) -> Self {
         let source = source(branches);
         let oldest = source.trace().iter().next().map_or(Time::ZERO, |event| event.at);
         let begin = if source.trace().forgotten() > 0 { oldest } else { Time::ZERO };
@@ -261,7 +261,7 @@ impl TimeBounds {
     }
 
     /// Returns the range of the viewed branch's whole run.
-    pub fn of_run(branches: &Branches) -> Self {
+    pub(crate) fn of_run(branches: &Branches) -> Self {
         Self {
             end: source(branches).world().now(),
             moment: branches.shown().world().now(),

@@ -42,7 +42,7 @@ impl Default for Query {
 
 /// A change of one part of a [`Query`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum QueryEdit {
+pub(crate) enum QueryEdit {
     Text(String),
     ToggleEverything,
     AddPage,
@@ -58,11 +58,11 @@ impl Query {
     }
 
     /// Returns the query for a server's log, without routine events.
-    pub fn server(id: ServerId) -> Self {
+    pub(crate) fn server(id: ServerId) -> Self {
         Self { text: id.to_string(), ..Self::default() }
     }
 
-    pub fn edit(&mut self, edit: QueryEdit) {
+    pub(crate) fn edit(&mut self, edit: QueryEdit) {
         // A changed filter starts again at the first page.
         self.pages = if matches!(edit, QueryEdit::AddPage) { self.pages + 1 } else { 1 };
         match edit {
@@ -73,7 +73,7 @@ impl Query {
     }
 
     /// Returns the query that searches all events, routine ones included, for a text.
-    pub fn find(text: &str) -> Self {
+    pub(crate) fn find(text: &str) -> Self {
         Self { text: text.trim().to_owned(), everything: true, ..Self::default() }
     }
 }
@@ -90,7 +90,7 @@ pub enum MessageKind {
 impl MessageKind {
     pub const ALL: [Self; 4] = [Self::Payment, Self::Block, Self::Vote, Self::Heartbeat];
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["Payments", "Blocks", "Votes", "Heartbeats"][self as usize]
     }
 

@@ -40,7 +40,12 @@ pub struct IndexRange {
 
 impl Position {
     /// Resolves this position to `count` indexes of a chain, which is given as `(lowest, newest)`.
-    pub fn heights(self, chain: (u64, u64), count: u64, selected: Option<u64>) -> IndexRange {
+    pub(crate) fn heights(
+        self,
+        chain: (u64, u64),
+        count: u64,
+        selected: Option<u64>,
+    ) -> IndexRange {
         let (lowest, newest) = chain;
         let first_page_end = (lowest + count).saturating_sub(1).min(newest);
         let last = match self {
@@ -54,7 +59,7 @@ impl Position {
 }
 
 impl IndexRange {
-    pub fn contains(&self, index: u64) -> bool {
+    pub(crate) fn contains(&self, index: u64) -> bool {
         (self.first..=self.last).contains(&index)
     }
 
@@ -62,18 +67,18 @@ impl IndexRange {
         self.first..=self.last
     }
 
-    pub fn is_at_newest(&self) -> bool {
+    pub(crate) fn is_at_newest(&self) -> bool {
         self.last == self.newest
     }
 
     /// Returns the position to use once this block is selected. A visible block does not move.
-    pub fn position_for(&self, index: u64) -> Position {
+    pub(crate) fn position_for(&self, index: u64) -> Position {
         let must_stay = self.contains(index) && !self.is_at_newest();
         if must_stay { Position::UpTo(self.last) } else { Position::NearSelected }
     }
 
     /// Returns the positions of the previous and the next page, where they exist.
-    pub fn neighbours(&self) -> [Option<Position>; 2] {
+    pub(crate) fn neighbours(&self) -> [Option<Position>; 2] {
         // The next page ends one page length after this one.
         let last = 2 * self.last + 1 - self.first;
         let later = if last < self.newest { Position::UpTo(last) } else { Position::Newest };
@@ -83,12 +88,12 @@ impl IndexRange {
 }
 
 /// Returns the DOM id of a block in a row of a view.
-pub fn block_id(view: &str, row: usize, index: u64) -> String {
+pub(crate) fn block_id(view: &str, row: usize, index: u64) -> String {
     format!("{view}-{row}-{index}")
 }
 
 /// Parses a [`block_id`] into its row and block index.
-pub fn block_at(id: &str) -> Option<(usize, u64)> {
+pub(crate) fn block_at(id: &str) -> Option<(usize, u64)> {
     let (row, index) = id.split_once('-')?.1.split_once('-')?;
     Some((row.parse().ok()?, index.parse().ok()?))
 }

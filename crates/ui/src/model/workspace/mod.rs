@@ -1,7 +1,7 @@
 //! The state of the workspace, the tabbed area of detailed views, and the commands that change it.
 //! Any feature may use these; `features::workspace` draws the views.
 
-pub(crate) mod axis;
+pub mod axis;
 mod filters;
 pub mod heights;
 pub(crate) mod requests;
@@ -15,7 +15,7 @@ use heights::{BlocksPane, Position};
 
 /// The views, in the order of their tabs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tab {
+pub(crate) enum Tab {
     #[default]
     Ledger,
     Chain,
@@ -30,7 +30,7 @@ pub enum Tab {
 
 impl Tab {
     /// Each view with its label, its DOM name and a short description.
-    pub const ENTRIES: [(Self, &str, &str, &str); 9] = [
+    pub(crate) const ENTRIES: [(Self, &str, &str, &str); 9] = [
         (Self::Ledger, "Ledger", "ledger", "every server's log, side by side"),
         (Self::Chain, "Chain", "chain", "the agreed blocks, their forks and hashes"),
         (Self::Follow, "Follow", "follow", "one payment's path, step by step"),
@@ -42,23 +42,23 @@ impl Tab {
         (Self::Safety, "Safety", "safety", "the invariants, and whether they hold"),
     ];
 
-    pub fn all() -> impl Iterator<Item = Self> {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
         Self::ENTRIES.into_iter().map(|(tab, ..)| tab)
     }
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         Self::ENTRIES[self as usize].2
     }
 
     /// Whether the view has a time axis, which can be panned.
-    pub fn is_along_time(self) -> bool {
+    pub(crate) fn is_along_time(self) -> bool {
         matches!(self, Self::SpaceTime | Self::History | Self::Charts)
     }
 }
 
 /// The one or two open views, with the most recently opened last.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OpenViews {
+pub(crate) struct OpenViews {
     tabs: Vec<Tab>,
     /// The number of views that fit side by side.
     pub room: usize,
@@ -72,7 +72,7 @@ impl Default for OpenViews {
 
 impl OpenViews {
     /// Parses the output of [`names`](Self::names).
-    pub fn named(names: &str) -> Self {
+    pub(crate) fn named(names: &str) -> Self {
         let mut open = Self { tabs: Vec::new(), ..Self::default() };
         for name in names.split(' ') {
             Tab::all().filter(|tab| tab.name() == name).for_each(|tab| open.show(tab));
@@ -81,19 +81,19 @@ impl OpenViews {
     }
 
     /// Returns the names of the open views, as they are stored in the browser.
-    pub fn names(&self) -> String {
+    pub(crate) fn names(&self) -> String {
         self.tabs.iter().map(|tab| tab.name()).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the open views that fit on the screen, in tab order.
-    pub fn shown(&self) -> Vec<Tab> {
+    pub(crate) fn shown(&self) -> Vec<Tab> {
         let mut shown = self.tabs[self.tabs.len().saturating_sub(self.room)..].to_vec();
         shown.sort_by_key(|tab| *tab as usize);
         shown
     }
 
     /// Opens a view. A third view replaces the older of the two.
-    pub fn show(&mut self, tab: Tab) {
+    pub(crate) fn show(&mut self, tab: Tab) {
         self.tabs.retain(|open| *open != tab);
         self.tabs.push(tab);
         if self.tabs.len() > 2 {
@@ -102,7 +102,7 @@ impl OpenViews {
     }
 
     /// Opens a view, or closes it if another one stays open.
-    pub fn toggle(&mut self, tab: Tab) {
+    pub(crate) fn toggle(&mut self, tab: Tab) {
         let shown = self.shown();
         if shown.contains(&tab) && shown.len() > 1 {
             self.tabs.retain(|open| *open != tab);
@@ -114,7 +114,7 @@ impl OpenViews {
 
 /// The open views, and the scroll position and filters of each view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct WorkspaceState {
+pub(crate) struct WorkspaceState {
     pub open: OpenViews,
     pub ledger: BlocksPane,
     pub chain: BlocksPane,
@@ -140,7 +140,7 @@ impl WorkspaceState {
 
 /// A command for the workspace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WorkspaceCommand {
+pub(crate) enum WorkspaceCommand {
     Open(Tab),
     Toggle(Tab),
     /// Scrolls the Ledger or the Chain view to a position.

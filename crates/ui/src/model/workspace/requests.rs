@@ -1,9 +1,8 @@
 //! The state of a client's request in the words and symbols that all views share, so that a refused
 //! or pending payment never looks paid.
 
-use crate::model::queries::refusals;
 use crate::widgets::Glyph;
-use raftbank_bank::bank::{Operation, Verdict};
+use raftbank_bank::bank::{Operation, Verdict, refusals};
 use raftbank_bank::base::Time;
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_sim::sim::World;
@@ -81,7 +80,7 @@ pub(crate) fn refused(reason: &str) -> String {
 
 /// A request in one line, such as `150 to Alice, refused: insufficient funds`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RequestSummary {
+pub(crate) struct RequestSummary {
     pub(crate) operation: Operation,
     pub(crate) status: RequestStatus,
 }

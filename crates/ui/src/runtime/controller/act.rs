@@ -3,9 +3,9 @@
 //! An action of the user ends the run's script.
 
 use super::{Controller, Effect};
-use crate::features::inspector::rejoin;
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::branch_name;
+use crate::model::queries::isolation::rejoin;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::BranchError;

@@ -7,14 +7,13 @@ use super::room::Room;
 use super::{Controller, Effect};
 use crate::features::lesson::player::PlaybackRequest;
 use crate::features::timeline::Speed;
-use crate::features::workspace::axis::AxisCommand;
-use crate::features::workspace::{Tab, WorkspaceCommand};
 use crate::model::command::{Command, Download, LessonCommand, SearchCommand};
 use crate::model::hand_in::Delivery;
 use crate::model::selection::Panel;
 use crate::model::share_options::ShareEdit;
 use crate::model::tamper::TamperCommand;
-use crate::model::workspace::Query;
+use crate::model::workspace::axis::AxisCommand;
+use crate::model::workspace::{Query, Tab, WorkspaceCommand};
 use crate::platform::address::{CHANGE, GRADE, RACE, Tool};
 use crate::runtime::session::SessionCommand;
 
@@ -63,7 +62,8 @@ impl Controller {
     }
 
     fn route(&mut self, command: Command, was_racing: bool) -> Sequel {
-        use {BrowserRequest as Request, Sequel::ForBrowser};
+        use BrowserRequest as Request;
+        use Sequel::ForBrowser;
         match command {
             // These stand for other commands.
             Command::All(commands) => return Sequel::Commands(commands),

@@ -8,8 +8,8 @@
 use super::Controller;
 use crate::features::compare::steps::STEPS;
 use crate::features::compare::{CompareOptions, CompareView, Compared, Content, example_run};
+use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::controls::{Controls, PayForm};
-use crate::features::diagram::{ClusterDiagram, Emphasis};
 use crate::features::race::RaceOptions;
 use crate::features::race::branches::RaceView;
 use crate::features::race::watch::Watch;
@@ -18,8 +18,8 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::CompareCommand;
 use crate::model::queries::actions::is_cut;
-use crate::model::queries::leader_id;
-use crate::model::selection::DiagramState;
+use crate::model::selection::{DiagramState, Emphasis};
+use crate::model::standing::{Needs, leader_id};
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
 use raftbank_bank::base::Span;
@@ -104,7 +104,10 @@ impl Controller {
             && matches!(self.session.run.kind, RunKind::Compare(..))
             && is_cut(world)
         {
-            *via = world.client(*client).and_then(Client::leader_guess).or(leader_id(world));
+            *via = world
+                .client(*client)
+                .and_then(Client::leader_guess)
+                .or(leader_id(world, Needs::Role));
         }
     }
 

@@ -76,7 +76,7 @@ pub(crate) use update::Views;
 
 use super::session::{LoadTicket, Session};
 use crate::features::race::watch::Watch;
-use crate::features::workspace::OpenViews;
+use crate::model::workspace::OpenViews;
 use crate::platform::address::Display;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;

@@ -5,11 +5,11 @@
 
 use super::Controller;
 use crate::features::sidebar::rescue;
-use crate::features::workspace::WorkspaceCommand;
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::Panel;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
+use crate::model::workspace::WorkspaceCommand;
 use crate::platform::address::{Display, Tool};
 
 /// What has to give way to a command.

@@ -2,12 +2,13 @@
 
 use super::Controller;
 use crate::features::narrator::Narration;
-use crate::features::workspace::{Tab, WorkspaceCommand};
 use crate::model::command::{Command, LessonCommand, SearchCommand, ServerMenuCommand, Travel};
-use crate::model::queries::{actions, leader_id};
+use crate::model::queries::actions;
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{self, ServerAction};
 use crate::model::shortcuts::{Press, Shortcut};
+use crate::model::standing::{Needs, leader_id};
+use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::platform::address::Display;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Action;
@@ -43,7 +44,7 @@ impl Controller {
             // Without a marked server, the key stands for *Crash the leader*.
             Shortcut::Power
                 if self.marked_server().is_none()
-                    && let Some(server) = leader_id(world) =>
+                    && let Some(server) = leader_id(world, Needs::Role) =>
             {
                 Command::Act(Action::Crash { server })
             }
@@ -113,7 +114,7 @@ impl Controller {
     ) -> Option<Command> {
         let world = self.simulation().world();
         let down = || world.nodes().find(|(_, node)| node.server().is_none()).map(|(id, _)| id);
-        let server = self.marked_server().or(leader_id(world)).or_else(down)?;
+        let server = self.marked_server().or(leader_id(world, Needs::Role)).or_else(down)?;
         Some(self.keeping_server_menu(pick(&self.server_actions(server))?.command()))
     }
 

@@ -4,14 +4,13 @@
 use super::Controller;
 use crate::features::lesson::step_view::workspace_view;
 use crate::features::sidebar::imported_run::Origin;
-use crate::features::workspace::axis::AxisCommand;
-use crate::features::workspace::axis::drawing::Target;
-use crate::features::workspace::axis::source;
-use crate::features::workspace::heights::BlocksPane;
 use crate::features::workspace::spacetime::view_model::selection_of;
-use crate::features::workspace::{Tab, ViewModel, WorkspaceCommand, chain};
+use crate::features::workspace::{ViewModel, chain};
 use crate::model::command::Command;
 use crate::model::selection::Selection;
+use crate::model::workspace::axis::{AxisCommand, Target, source};
+use crate::model::workspace::heights::BlocksPane;
+use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::base::Index;

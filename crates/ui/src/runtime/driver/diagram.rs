@@ -2,8 +2,8 @@
 
 use super::Driver;
 use super::gate::Drawing;
-use crate::features::diagram::Emphasis;
 use crate::model::command::DiagramCommand;
+use crate::model::selection::Emphasis;
 
 /// The part of the page that a gesture has changed.
 #[derive(PartialEq, Eq)]

@@ -1,7 +1,6 @@
 //! File downloads: logs, disks, receipts and images. `share` exports whole runs.
 
 use super::{Driver, Runtime};
-use crate::features::inspector::saved_state;
 use crate::features::share::image;
 use crate::features::workspace::axis::drawing::{Size, TimeView};
 use crate::features::workspace::axis::svg::svg;
@@ -12,6 +11,7 @@ use crate::text::time::format_time;
 use raftbank_bank::base::ServerId;
 use raftbank_bank::disk::Disk;
 use raftbank_bank::disk::layout::server_prefix;
+use raftbank_scenario::saved_state;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::Event;
 use std::fmt::Write as _;

@@ -129,7 +129,6 @@ async fn open_link(
         }
         Link::Homework(_) => report_open_error(runtime, HOMEWORK_FILE.to_owned()),
         Link::Lab(exercise) => runtime.send(Command::Lab(Some(exercise.into()))),
-        _ => report_open_error(runtime, FOREIGN_FILE.to_owned()),
     }
     Ok(())
 }

@@ -6,9 +6,9 @@
 
 use super::Driver;
 use super::gate::Drawing;
-use crate::features::share;
 use crate::features::workspace::ViewModel;
 use crate::model::render_schedule::{Activity, Part, Refresh};
+use crate::model::share_options::Form;
 use crate::platform::browser;
 use crate::runtime::controller::{PageModel, Views};
 use std::rc::Rc;
@@ -134,7 +134,7 @@ impl Driver {
         if self.controller.screen.is_printing {
             // Share decides whether a printout has the answers, if it is set up for paper.
             let options = self.sharing.as_ref().map(|sharing| &sharing.options);
-            let paper = options.filter(|options| options.form == share::Form::Paper);
+            let paper = options.filter(|options| options.form == Form::Paper);
             let printout =
                 self.controller.printout(&page, paper.map(|options| options.has_answers));
             page.printout = Some(Rc::new(printout));

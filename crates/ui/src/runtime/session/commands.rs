@@ -9,7 +9,7 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::model::command::{BankId, BanksCommand};
-use crate::model::queries::running;
+use crate::model::standing::running;
 use raftbank_bank::base::{Identity, Rules};
 use raftbank_bank::disk::{DiskError, MemoryDisk};
 use raftbank_sim::sim::history::{BranchError, BranchId};

@@ -111,7 +111,6 @@ pub(crate) enum Access {
 
 /// A reason why the session refused a request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub(crate) enum SessionError {
     #[error("there is no such bank")]
     UnknownBank,

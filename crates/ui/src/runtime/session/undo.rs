@@ -8,7 +8,6 @@ use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::{Branch, BranchId};
 
 /// A change that can be undone, with the state before it.
-#[non_exhaustive]
 pub(crate) enum Undo {
     /// Another bank became the user's own.
     Switched { left: LeftBank, fate: Fate, change: Change },

@@ -79,7 +79,6 @@ fn meaning(notation: Notation) -> &'static str {
         Notation::TermCommand => "Each entry is a term, then a command",
         Notation::TermCount => "3.2 is the second entry of term 3",
         Notation::Footer => "The last row is not a log, but a total or the like",
-        _ => "",
     }
 }
 

@@ -40,7 +40,6 @@ use serde::{Deserialize, Serialize};
 
 /// A stretch of a timeline, on the axis of [`Event::at_us`](crate::Event::at_us).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Interval<S> {
     pub state: S,
     pub from_us: u64,
@@ -52,7 +51,6 @@ pub struct Interval<S> {
 
 /// The states of one server, without gaps from the run's first event to its last.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ServerTimeline {
     pub server: Server,
     pub intervals: Vec<Interval<ServerState>>,
@@ -60,7 +58,6 @@ pub struct ServerTimeline {
 
 /// The state of a server's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ServerState {
     #[default]
     Unknown,
@@ -72,7 +69,6 @@ pub enum ServerState {
 
 /// The ability of a cluster to commit entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ClusterState {
     #[default]
     Unknown,
@@ -84,7 +80,6 @@ pub enum ClusterState {
 
 /// A window of time in which the cluster could not commit, or may not have been able to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Outage {
     pub from_us: u64,
     pub until_us: u64,

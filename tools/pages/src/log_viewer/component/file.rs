@@ -41,13 +41,13 @@ extern "C" {
 
 /// The worker's input: the log files and the user's words and patterns.
 #[derive(Clone, Default)]
-pub struct Input {
+pub(crate) struct Input {
     pub(crate) files: Vec<File>,
     pub(crate) wording: Wording,
 }
 
 /// The input to open when the viewer starts.
-pub enum Initial {
+pub(crate) enum Initial {
     Nothing,
     /// The files that `--open` serves, or else those of the last visit.
     Found(Input),
@@ -96,7 +96,7 @@ pub(crate) fn of_text(text: &str, name: &str) -> Option<Vec<File>> {
 }
 
 /// A message from the worker.
-pub enum WorkerMessage {
+pub(crate) enum WorkerMessage {
     /// Progress from 0 to 1.
     Progress(f64),
     Done(Result<Box<Analysis>, Failure>),

@@ -5,7 +5,6 @@ use super::{LogViewer, Message};
 use crate::log_viewer::{LoadedLog, Row, SHOWN_MAX, Search};
 use raftbank_logs::{Format, Outcome};
 use raftbank_text::{count, thousands};
-use raftbank_ui::features::timeline::Seek;
 use raftbank_ui::features::timeline::component::{TrackView, speeds};
 use raftbank_ui::features::workspace::axis::component::view;
 use raftbank_ui::features::workspace::axis::drawing::{Size, TimeView};
@@ -13,8 +12,9 @@ use raftbank_ui::features::workspace::axis::svg::svg;
 use raftbank_ui::features::workspace::component::legend;
 use raftbank_ui::features::workspace::ledger::Ledger;
 use raftbank_ui::features::workspace::ledger::component::line;
-use raftbank_ui::features::workspace::spacetime::Kind;
+use raftbank_ui::model::command::Seek;
 use raftbank_ui::model::selection::Pane;
+use raftbank_ui::model::workspace::MessageKind as Kind;
 use raftbank_ui::platform::browser;
 use raftbank_ui::widgets::press::value_of;
 use raftbank_ui::widgets::size::use_size;
@@ -36,7 +36,7 @@ const LEDGER_LEGEND: &str = concat!(
 );
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Tab {
+pub(crate) enum Tab {
     Text,
     Ledger,
     SpaceTime,

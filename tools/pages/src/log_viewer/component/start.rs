@@ -62,7 +62,7 @@ pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
 
 /// The displayed one of [`PRINT_SNIPPETS`].
 #[derive(Clone, Copy, Default)]
-pub struct Snippet {
+pub(crate) struct Snippet {
     position: usize,
     is_copied: bool,
 }

@@ -24,7 +24,7 @@ pub(crate) fn has_unread_or_patterns(log: &Log, wording: &Wording) -> bool {
 }
 
 /// An edit to the user's words and patterns.
-pub enum Edit {
+pub(crate) enum Edit {
     /// Maps a word to a kind of event, or removes the mapping if `kind` is empty.
     Word { word: String, kind: String },
     /// Replaces a pattern. Without `old` it adds one, and without `new` it removes one.

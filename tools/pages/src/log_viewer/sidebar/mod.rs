@@ -26,7 +26,7 @@ const NEXT_STEP: &str = "What to look at next";
 
 /// The sidebar's content for one run and violation.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Sidebar {
+pub(crate) struct Sidebar {
     /// A summary of the open files, such as `3 etcd logs`.
     pub(crate) about: String,
     /// Index and name of each selectable run. Empty if there is only one.

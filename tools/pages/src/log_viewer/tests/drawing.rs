@@ -1,10 +1,10 @@
 //! The page's own diagram and ledger, drawn from a parsed log.
 
 use raftbank_ui::features::diagram::motion::Dial;
-use raftbank_ui::features::diagram::{ClusterDiagram, Emphasis, draw};
-use raftbank_ui::features::workspace::heights::BlocksPane;
+use raftbank_ui::features::diagram::{ClusterDiagram, draw};
 use raftbank_ui::features::workspace::ledger::Ledger;
-use raftbank_ui::model::selection::DiagramState;
+use raftbank_ui::model::selection::{DiagramState, Emphasis};
+use raftbank_ui::model::workspace::heights::BlocksPane;
 
 #[test]
 fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {

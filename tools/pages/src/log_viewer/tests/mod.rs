@@ -5,10 +5,11 @@ mod reported;
 
 use super::*;
 use raftbank_logs::{Examination, FileSet, Options, Outcome};
-use raftbank_ui::features::timeline::{Seek, TrackMarker};
+use raftbank_ui::features::timeline::TrackMarker;
 use raftbank_ui::features::workspace::axis::drawing::{Size, TimeView};
 use raftbank_ui::features::workspace::ledger::Ledger;
 use raftbank_ui::features::workspace::spacetime::MarkKind;
+use raftbank_ui::model::command::Seek;
 use raftbank_ui::model::selection::Pane;
 
 const DESKTOP: Pane = Pane::new(1000, 400);

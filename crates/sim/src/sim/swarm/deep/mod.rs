@@ -53,7 +53,6 @@ pub struct DeepSearch {
 
 /// The work that a search has done.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Work {
     pub runs: u64,
     /// The steps of the simulation, with each action counted as one.
@@ -67,7 +66,6 @@ pub struct Work {
 
 /// A failing run of a deep search.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// The failure, whose `seed` is that of the search. Its run starts from an empty bank.
     pub failure: Failure,

@@ -20,7 +20,6 @@ macro_rules! situations {
     ($($name:ident: $description:literal,)*) => {
         /// A rare state or order of events, in which a bug could hide.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[non_exhaustive]
         pub enum Situation {
             $(#[doc = $description] $name,)*
         }

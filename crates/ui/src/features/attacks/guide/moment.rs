@@ -4,8 +4,7 @@
 use crate::features::attacks::plan::Stage;
 use crate::features::attacks::result::{has_caught_up, liar};
 use crate::features::attacks::{Kind, Plan};
-use crate::model::queries::{leader, running};
-use crate::model::standing::{self, Needs};
+use crate::model::standing::{self, Needs, leader, running};
 use crate::model::tamper::Tampering;
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::{AccountId, ClientId, Index, ServerId, Term, Time};
@@ -97,7 +96,8 @@ impl Moment {
     ) -> Option<Self> {
         let Some(kind) = step else {
             return Some(
-                leader(world).map_or(Self::FirstElection, |leader| Self::FirstLeader(leader.id())),
+                leader(world, Needs::Role)
+                    .map_or(Self::FirstElection, |leader| Self::FirstLeader(leader.id())),
             );
         };
         let stake = || Stake::of(world, actions_before);
@@ -159,7 +159,9 @@ fn payment(world: &World, stake: &Stake) -> Option<Moment> {
     if has_caught_up(world) {
         return None;
     }
-    let Some(leader) = leader(world) else { return Some(Moment::Request(stake.payment)) };
+    let Some(leader) = leader(world, Needs::Role) else {
+        return Some(Moment::Request(stake.payment));
+    };
     let mining = leader.mining().filter(|mining| {
         mining.candidate().body().transactions.iter().any(|paid| paid.id == stake.payment.id)
     });
@@ -175,7 +177,7 @@ fn payment(world: &World, stake: &Stake) -> Option<Moment> {
 fn crash(world: &World, stake: &Stake) -> Option<Moment> {
     // Before the attack, every server was in the term of its last block.
     let is_in_new_term = |server: &Server| server.raft().term() > server.tip().term();
-    Some(match leader(world) {
+    Some(match leader(world, Needs::Role) {
         Some(_) if has_caught_up(world) => return None,
         Some(leader) => Moment::Successor { leader: leader.id(), payer: stake.payer() },
         None if running(world).any(is_in_new_term) => Moment::Election,
@@ -216,7 +218,7 @@ fn heal(world: &World, actions_before: usize) -> Option<Moment> {
 
 /// Finds the first uncommitted block of any server in whose place the leader has committed another.
 fn conflict(world: &World) -> Option<&Block> {
-    let leader = leader(world)?;
+    let leader = leader(world, Needs::Role)?;
     let conflicts = running(world).filter_map(|server| {
         let last = server.raft().last_index().min(leader.raft().commit());
         let open = server.raft().commit().0 + 1..=last.0;

@@ -3,10 +3,10 @@
 use crate::features::chain_strip::card::{BlockCard, CardPart, CardState, Line};
 use crate::features::chain_strip::hash::ShortHash;
 use crate::model::command::Command;
-use crate::model::queries::term_tint;
 use crate::model::tamper::TamperCommand;
 use crate::platform::browser;
 use crate::widgets::Glyph;
+use crate::widgets::entry::term_tint;
 use crate::widgets::press::{on, value_of};
 use raftbank_text::{count, thousands};
 use web_sys::HtmlInputElement;

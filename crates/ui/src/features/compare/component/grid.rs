@@ -3,8 +3,8 @@
 
 use crate::features::compare::card::{CardStyle, PaymentLine};
 use crate::features::compare::grid::{Cell, Column, Detail, Grid, Group, Row, ServerMark};
-use crate::model::queries::term_tint;
 use crate::text::decimal::hundredths;
+use crate::widgets::entry::term_tint;
 use crate::widgets::{Glyph, Icon};
 use yew::prelude::*;
 

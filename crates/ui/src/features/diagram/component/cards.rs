@@ -1,10 +1,10 @@
 //! Renders the Clients region: a card for each client, with its two buttons.
 
 use super::position;
+use crate::features::diagram::ClientMark;
 use crate::features::diagram::cards::CardSize;
-use crate::features::diagram::client_card::CardText;
+use crate::features::diagram::client_card::{CardText, client_class};
 use crate::features::diagram::geometry::Rect;
-use crate::features::diagram::{ClientMark, draw};
 use crate::model::command::Command;
 use crate::text::decimal::hundredths;
 use crate::widgets::press::press;
@@ -30,7 +30,7 @@ pub(crate) fn ClientCard(Props { card, send }: &Props) -> Html {
     let balance = html! { <b class={classes!(mark.is_pointed.then_some("is-pointed"))} ~style={format!("font-size:{}rem", hundredths(font_size / 16.0))}>{ balance }</b> };
     let class = classes!(
         "wallet",
-        draw::client_class(mark),
+        client_class(mark),
         text.is_wide.then_some("wide"),
         mark.differs.then_some("differs")
     );

@@ -5,7 +5,7 @@ use crate::widgets::entry::{EntryState, entry, term_tint};
 use yew::prelude::*;
 
 /// Renders every symbol with its meaning.
-pub fn all() -> Html {
+pub(crate) fn all() -> Html {
     html! { <ul class={classes!("legend-list", term_tint(1))}>{ block_line() }{ entry_line() }<>{ for Sign::ALL.iter().map(line) }</></ul> }
 }
 
@@ -27,7 +27,7 @@ fn line(sign: &Sign) -> Html {
 }
 
 /// Renders one symbol without its label.
-pub fn drawing(sign: Sign) -> Html {
+pub(crate) fn drawing(sign: Sign) -> Html {
     let drawing =
         format!(r#"<svg viewBox="0 0 14 14" aria-hidden="true">{}</svg>"#, sign.drawing());
     Html::from_html_unchecked(drawing.into())

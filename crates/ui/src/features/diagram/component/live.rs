@@ -22,7 +22,7 @@ const ANIMATION_MS: f64 = 350.0;
 const LINK_HIT_RADIUS: f64 = 9.0;
 
 /// A diagram on the page, together with the painter that writes it to the DOM.
-pub struct LiveDiagram {
+pub(crate) struct LiveDiagram {
     /// The state of the page, which the next update takes into account.
     pub page: PageContext,
     /// The messages that get a label in the next frame.
@@ -46,7 +46,7 @@ pub struct LiveDiagram {
 
 impl LiveDiagram {
     /// Creates a diagram that paints into the `svg` element with this id.
-    pub fn new(name: &'static str) -> Self {
+    pub(crate) fn new(name: &'static str) -> Self {
         Self {
             page: PageContext::default(),
             labelled: Vec::new(),
@@ -92,7 +92,7 @@ impl LiveDiagram {
     }
 
     /// Paints one frame. Returns true while an animation needs another frame.
-    pub fn paint(&mut self, simulation: &Simulation, diagram_state: &DiagramState) -> bool {
+    pub(crate) fn paint(&mut self, simulation: &Simulation, diagram_state: &DiagramState) -> bool {
         let Some(mut diagram) = self.diagram.clone() else { return false };
         let now = browser::clock_ms();
 
@@ -135,12 +135,12 @@ impl LiveDiagram {
     }
 
     /// Builds the cards and buttons that go with the diagram as it was last updated.
-    pub fn controls(&self, simulation: &Simulation) -> Controls {
+    pub(crate) fn controls(&self, simulation: &Simulation) -> Controls {
         self.diagram.as_deref().map(|diagram| Controls::of(simulation, diagram)).unwrap_or_default()
     }
 
     /// Returns the message, or else the link, that is within `reach` pixels of a point.
-    pub fn hit(&self, at: Point, reach: f64) -> Option<Selection> {
+    pub(crate) fn hit(&self, at: Point, reach: f64) -> Option<Selection> {
         let diagram = self.diagram.as_deref()?;
         let message = message_at(at, reach, diagram, &self.placements, &self.motion, self.selected);
         if let Some(message) = message {

@@ -8,7 +8,7 @@ mod menu;
 mod paint;
 mod pay;
 
-pub use live::LiveDiagram;
+pub(crate) use live::LiveDiagram;
 pub(crate) use pay::PayCard;
 
 use super::controls::Controls;
@@ -32,8 +32,8 @@ use yew::prelude::*;
 
 /// Element ids of the diagram, and of the one beside it when two branches of a run (alternative
 /// histories) are compared.
-pub const DIAGRAM_ID: &str = "picture";
-pub const OTHER_DIAGRAM_ID: &str = "other-picture";
+pub(crate) const DIAGRAM_ID: &str = "picture";
+pub(crate) const OTHER_DIAGRAM_ID: &str = "other-picture";
 
 /// Hit radius around a message, in pixels, for a mouse and for touch.
 const HIT_RADIUS: f64 = 14.0;
@@ -46,7 +46,7 @@ const TOUCH_MARGIN: f64 = 14.0;
 const DRAG_THRESHOLD: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub(crate) struct Props {
     pub controls: Rc<Controls>,
     pub send: Callback<Command>,
 }
@@ -71,7 +71,7 @@ enum Part {
 /// The diagram's pane. It reports its size, and turns presses, drags and keys into commands.
 /// `Command::Stage` carries the input that the runtime resolves against the diagram's layout.
 #[component]
-pub fn DiagramPane(props: &Props) -> Html {
+pub(crate) fn DiagramPane(props: &Props) -> Html {
     let svg = use_node_ref();
     let pressed_server = use_mut_ref(|| None::<Press>);
     // The browser fires a click after each drag, which must be ignored.
@@ -203,7 +203,7 @@ fn position(place: &Rect) -> String {
 
 /// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
 /// current branch.
-pub fn other_diagram() -> Html {
+pub(crate) fn other_diagram() -> Html {
     html! { <svg id={OTHER_DIAGRAM_ID} role="img" aria-label="Diagram of the other branch" inert=true /> }
 }
 

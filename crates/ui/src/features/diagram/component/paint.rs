@@ -9,7 +9,7 @@
 use crate::features::diagram::geometry::Point;
 use crate::features::diagram::motion::Dial;
 use crate::features::diagram::shapes::{Digits, Shapes, class};
-use crate::features::diagram::{ClusterDiagram, Motion, Placement, Sizes, draw};
+use crate::features::diagram::{ClusterDiagram, Motion, Placement, Sizes, client_card, draw};
 use crate::model::queries::Condition;
 use crate::model::selection::Pane;
 use crate::text::decimal::tenths;
@@ -132,7 +132,7 @@ impl Painter {
         // Each layer is patched only where its markup has changed.
         let mut back = draw::background(diagram, placements);
         if pane.is_far {
-            back += &draw::clients(diagram);
+            back += &client_card::clients(diagram);
         }
         if self.back != back {
             patch(&layers.back, &self.back, &back);

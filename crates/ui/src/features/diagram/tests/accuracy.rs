@@ -1,12 +1,12 @@
 //! Tests that the diagram's captions, blocks, balances and interactions match the simulated world.
 
-use super::super::Destination;
 use super::super::controls::Controls;
 use super::super::motion::{Dial, MarkKind, endpoints};
 use super::super::symbols::{Sign, signs};
-use super::super::{BlockState, Caption, LinkState, Tone};
+use super::super::{BlockState, Caption, Destination, LinkState, Tone};
 use super::*;
-use crate::model::queries;
+use crate::model::standing::Needs;
+use crate::model::{queries, standing};
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::{AccountId, ClientId, Endpoint, Rule, Rules};
 use raftbank_raft::Role;
@@ -99,7 +99,7 @@ fn votes_show_on_the_candidate_and_on_its_voters() {
                 }
                 seen = true;
             }
-            if queries::leader(simulation.world()).is_some() {
+            if standing::leader(simulation.world(), Needs::Role).is_some() {
                 break;
             }
         }
@@ -286,7 +286,8 @@ fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
     simulation.act(Action::Crash { server: old }).expect("it is up");
     simulation.act(Action::Heal).expect("it can always be healed");
     run_ms(&mut simulation, 3000);
-    (queries::leader_id(simulation.world()) == Some(missing)).then_some((simulation, old, missing))
+    (standing::leader_id(simulation.world(), Needs::Role) == Some(missing))
+        .then_some((simulation, old, missing))
 }
 
 #[test]

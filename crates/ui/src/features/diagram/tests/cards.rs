@@ -7,6 +7,7 @@ use super::super::{ClientMark, draw};
 use super::figure::texts;
 use super::*;
 use crate::features::clients::Line;
+use crate::features::diagram::client_card;
 use crate::testing::act;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::AccountId;
@@ -15,7 +16,7 @@ use raftbank_bank::base::AccountId;
 fn rows(lines: &[Line], width: f64, height: f64) -> Vec<String> {
     let alice = diagram(&simulation(1, 42)).clients.remove(0);
     let mark = ClientMark { lines: lines.to_vec(), ..alice };
-    let svg = draw::client(&mark, &Rect::new(0.0, 0.0, width, height), false);
+    let svg = client_card::client(&mark, &Rect::new(0.0, 0.0, width, height), false);
     let without_tags = |text: &str| {
         let pieces = text.split('<').filter_map(|piece| Some(piece.split_once('>')?.1));
         pieces.collect::<String>().trim().to_owned()

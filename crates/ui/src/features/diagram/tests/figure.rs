@@ -4,7 +4,7 @@
 use super::overlap::overlaps;
 use super::*;
 use crate::features::diagram::figure::Figure;
-use crate::features::share::{SHAPES, ShareOptions};
+use crate::model::share_options::{SHAPES, ShareOptions};
 
 /// Extracts every text of an SVG with its font size.
 pub(crate) fn texts(svg: &str) -> Vec<(String, f64)> {

@@ -14,6 +14,8 @@ mod press;
 
 use super::{ClusterDiagram, Emphasis, Motion};
 use crate::model::selection::{DiagramState, Pane, Selection};
+use crate::model::standing;
+use crate::model::standing::Needs;
 use crate::testing::{new_simulation, run_ms};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Action, Config, Disks, Simulation};
@@ -42,7 +44,7 @@ fn step_until(simulation: &mut Simulation, condition: impl Fn(&Simulation) -> bo
 }
 
 fn leader_of(simulation: &Simulation) -> ServerId {
-    crate::model::queries::leader_id(simulation.world()).expect("somebody leads")
+    standing::leader_id(simulation.world(), Needs::Role).expect("somebody leads")
 }
 
 /// A small deterministic random number generator (xorshift).

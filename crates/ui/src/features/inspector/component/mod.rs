@@ -15,7 +15,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub(crate) struct Props {
     pub inspector: Rc<Inspector>,
     /// Whether the trace behind an answer is shown from the start.
     #[prop_or_default]
@@ -28,7 +28,7 @@ pub struct Props {
 
 /// The full inspector panel.
 #[component]
-pub fn InspectorView(props: &Props) -> Html {
+pub(crate) fn InspectorView(props: &Props) -> Html {
     let Props { inspector, shows_trace, children, send } = props;
     let asks_for_trace = use_state_eq(|| false);
     // The answer to a "Why?" question keeps the events behind it collapsed until they are asked
@@ -134,7 +134,7 @@ pub(crate) fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html
 }
 
 /// Renders the small card used during a lesson: the name and the facts, without an explanation.
-pub fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
+pub(crate) fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
     if inspector.needs_sidebar() {
         return Html::default();
     }

@@ -5,17 +5,15 @@ use crate::features::inspector::{
     ActionButton, Cell, CellState, File, Inspector, Moment, Subject, json,
 };
 use crate::model::command::{Command, Download};
-use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
 use crate::platform::browser;
 use crate::text::decimal::hundredths;
 use crate::widgets::Icon;
-use crate::widgets::entry::{EntryState, entry};
+use crate::widgets::entry::{EntryState, entry, term_tint};
 use crate::widgets::press::{press, press_all};
 use raftbank_bank::base::{Index, ServerId, Span};
 use raftbank_sim::sim::Action;
-use raftbank_why::LegKind;
-use raftbank_why::{Leg, took};
+use raftbank_why::{Leg, LegKind, took};
 use yew::prelude::*;
 
 /// The DOM id of a server's disk.

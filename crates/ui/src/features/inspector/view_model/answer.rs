@@ -5,7 +5,8 @@ use super::{block, moment, payment, server};
 use crate::features::inspector::{ActionButton, Cause, Inspector, Subject};
 use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::model::command::Command;
-use crate::model::queries::{leader, members, voters_up};
+use crate::model::queries::voters_up;
+use crate::model::standing::{Needs, leader, members};
 use crate::text::prose::{number, quorum_size};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Simulation, World};
@@ -27,7 +28,8 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
     let answer = why::answer(world, trace, question);
     let (name, explanation) = match question {
         Question::NoLeader => {
-            let led = leader(world).map(|leader| server::sentence(simulation, leader.id()));
+            let led =
+                leader(world, Needs::Role).map(|leader| server::sentence(simulation, leader.id()));
             ("the leader".to_owned(), led.unwrap_or_else(|| nobody_leads(world)))
         }
         Question::Server(id) => {

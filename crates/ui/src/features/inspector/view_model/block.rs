@@ -6,18 +6,17 @@ use super::request_history::mined;
 use super::{Moment, fact, server, since};
 use crate::features::inspector::{ActionButton, Contrast, Fact, Inspector, Subject};
 use crate::model::command::Command;
-use crate::model::queries::{block_copies, can_talk, leader, refusals};
+use crate::model::queries::{block_copies, can_talk};
 use crate::model::selection::UiState;
-use crate::model::standing::BankChain;
-use crate::model::standing::logs::{Held, Log};
+use crate::model::standing::{BankChain, Needs, leader};
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
-use raftbank_bank::bank::Transaction;
+use raftbank_bank::bank::{Transaction, refusals};
 use raftbank_bank::base::{Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact as ServerFact, Server};
-use raftbank_sim::sim::view::is_superseded;
+use raftbank_sim::sim::view::{Held, Log, is_superseded};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventKind;
 use raftbank_why::{self as why, Claim, Question, will_or_may};
@@ -59,7 +58,7 @@ pub(crate) fn of(
     inspector.actions.extend(buttons(world, &block, &log, shows(Tab::Chain)));
 
     // If the leader has another block here, a comparison takes the place of the facts.
-    if let Some(leader) = leader(world).filter(|leader| leader.id() != id)
+    if let Some(leader) = leader(world, Needs::Role).filter(|leader| leader.id() != id)
         && let Some(theirs) = leader.block_at(index).filter(|theirs| **theirs != block)
     {
         inspector.contrast = Some(contrast(simulation, [(id, &block), (leader.id(), theirs)]));
@@ -151,7 +150,7 @@ fn committed(simulation: &Simulation, index: Index) -> String {
 /// Says what a block lacks: a leader, a place in the leader's log, copies, or the right term.
 fn why_not_committed(simulation: &Simulation, id: ServerId, index: Index) -> String {
     let world = simulation.world();
-    let Some(leader) = leader(world) else {
+    let Some(leader) = leader(world, Needs::Role) else {
         return format!("Block {index} is not committed, because there is no leader.");
     };
 

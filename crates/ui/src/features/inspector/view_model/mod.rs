@@ -16,7 +16,7 @@ mod server;
 use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};
 use crate::model::selection::{Selection, UiState};
-use crate::model::server_actions::{ServerAction, unrestricted};
+use crate::model::server_actions::ServerAction;
 use crate::text::time::format_seconds;
 use crate::text::typeset::typeset;
 use raftbank_bank::base::ServerId;
@@ -27,14 +27,20 @@ use raftbank_sim::trace::{Event, EventId, Trace};
 type ReadStorage<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 impl Inspector {
-    /// Builds the inspector for the current question or selection, if there is one.
-    pub fn of(simulation: &Simulation, ui_state: &UiState, stored: ReadStorage) -> Option<Self> {
+    /// Builds the inspector outside any lesson.
+    #[cfg(test)]
+    pub(crate) fn of(
+        simulation: &Simulation,
+        ui_state: &UiState,
+        stored: ReadStorage,
+    ) -> Option<Self> {
         Self::offering(simulation, ui_state, stored, &|server| {
-            unrestricted(simulation.world(), server)
+            crate::model::server_actions::unrestricted(simulation.world(), server)
         })
     }
 
-    /// Like [`Self::of`], with the actions that the page has for a server.
+    /// Builds the inspector for the current question or selection, if there is one, with the
+    /// actions that the page has for a server.
     pub(crate) fn offering(
         simulation: &Simulation,
         ui_state: &UiState,

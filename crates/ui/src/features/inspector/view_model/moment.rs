@@ -17,7 +17,7 @@ const CAUSES_MAX: usize = 4;
 
 impl Inspector {
     /// Builds the inspector for a time in the viewed branch of the run.
-    pub fn of_moment(branches: &Branches, time: Time) -> Self {
+    pub(crate) fn of_moment(branches: &Branches, time: Time) -> Self {
         let charts = charts(branches, &UiState::default());
         let faults = Faults::of(branches, &Window { from: time, to: time });
         let go = vec![Command::Travel(Travel::To(time))];

@@ -3,9 +3,9 @@
 use super::request_history::{causes, cut_off};
 use crate::features::inspector::{ActionButton, Copies, Inspector, Subject};
 use crate::model::command::{Command, Download};
-use crate::model::queries::{block_copies, is_refused_in, leader};
+use crate::model::queries::{block_copies, is_refused_in};
 use crate::model::selection::Selection;
-use crate::model::standing::{self, Needs};
+use crate::model::standing::{self, Needs, leader};
 use crate::model::workspace::requests::RequestSummary;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
@@ -159,7 +159,7 @@ fn waits(simulation: &Simulation, name: &str, state: &RequestState, stage: Stage
             format!("{at} makes sure that its chain is up to date before it answers {client}.")
         }
         Stage::Decided => format!("The bank is done with {name}, but {client} has no answer yet."),
-        Stage::InLog(at, index) => match leader(simulation.world()) {
+        Stage::InLog(at, index) => match leader(simulation.world(), Needs::Role) {
             Some(leader) if leader.id() == at => replicating(simulation, name, leader, index),
             Some(leader) => {
                 let leader = leader.id();

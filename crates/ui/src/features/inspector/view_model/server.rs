@@ -3,7 +3,7 @@
 
 use super::{ReadStorage, actions, fact, paper, since};
 use crate::model::server_actions::ServerAction;
-use crate::model::standing::BankChain;
+use crate::model::standing::{BankChain, Needs};
 use raftbank_bank::base::{Endpoint, Index, Rule, ServerId};
 use raftbank_bank::disk::Image;
 use raftbank_bank::disk::layout::{Key, ServerKey, server_prefix};
@@ -15,7 +15,8 @@ use crate::features::inspector::{
     Cell, CellState, Chain, Fact, File, Inspector, Subject, TrickChoice,
 };
 use crate::model::command::Command;
-use crate::model::queries::{block_copies, leader};
+use crate::model::queries::block_copies;
+use crate::model::standing::leader;
 use crate::text::link::ms;
 use crate::text::prose::{bytes, more_copies};
 use raftbank_bank::server::Server;
@@ -123,7 +124,7 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let (world, raft) = (simulation.world(), server.raft());
     let next = raft.commit().next();
     let block = server.block_at(next)?;
-    let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
+    let is_leader = leader(world, Needs::Role).is_some_and(|leader| leader.id() == server.id());
     let missing = block_copies(simulation, block).missing();
     let is_committed = BankChain::of(simulation).block(next) == Some(block);
     let needs = match missing {
@@ -162,7 +163,8 @@ pub(crate) fn chain(
     let server = world.server(id)?;
 
     let own_tip = server.raft().last_index().0;
-    let is_behind = leader(world).is_some_and(|leader| leader.raft().last_index().0 > own_tip);
+    let is_behind =
+        leader(world, Needs::Role).is_some_and(|leader| leader.raft().last_index().0 > own_tip);
     let chain_end = own_tip + u64::from(is_behind);
     // Keep the selected block in the window, unless the visitor has paged elsewhere.
     let is_out_of_view = |index: &u64| index + BLOCKS_SHOWN <= chain_end;

@@ -22,14 +22,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub(crate) struct Props {
     pub learn: Rc<Learn>,
     pub send: Callback<Command>,
 }
 
 /// Shows the course, or the lesson editor while the user is writing.
 #[component]
-pub fn LearnPage(props: &Props) -> Html {
+pub(crate) fn LearnPage(props: &Props) -> Html {
     let Props { learn, send } = props;
     let search = use_state(String::new);
     // The expanded section. Until the user picks one, it is the first with the suggested lesson.

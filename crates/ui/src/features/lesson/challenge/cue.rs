@@ -7,7 +7,7 @@
 
 use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::Command;
-use crate::model::queries::leader_id;
+use crate::model::standing::{Needs, leader_id};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Endpoint, Rule, ServerId};
 use raftbank_bank::client;
@@ -50,7 +50,7 @@ pub(crate) fn offer(world: &World) -> Option<FooterButton> {
         });
         ("Tamper with the blocks in flight".to_owned(), tamper.collect())
     } else if is_off(Rule::ElectionRestriction) {
-        let (leader, follower) = (leader_id(world)?, first_down(world)?);
+        let (leader, follower) = (leader_id(world, Needs::Role)?, first_down(world)?);
         let actions = vec![Action::Crash { server: leader }, Action::Restart { server: follower }];
         (format!("Crash {leader} and restart {follower}"), actions)
     } else {

@@ -2,7 +2,7 @@
 //! each attempt.
 
 mod cue;
-pub(super) mod gestures;
+pub(crate) mod gestures;
 mod lose_money;
 pub(super) mod rounds;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -70,7 +70,7 @@ impl LessonPlayer {
 
     /// Goes back to the start of this step, or to the previous step if this one has not started.
     /// A slide always goes to the previous one.
-    pub fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
+    pub(crate) fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
         if let Some(review) = self.review.take() {
             // While a solution from a link is under review, Back plays it again. `solve` restarts
             // the step, which would forget the review, so that is set aside meanwhile.
@@ -93,7 +93,7 @@ impl LessonPlayer {
     }
 
     /// Starts the step again. The visitor's tour stays in its bank, unless that is beyond repair.
-    pub fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
+    pub(crate) fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
         self.is_away = false;
         self.phase = Phase::Reading;
         self.review = None;
@@ -127,20 +127,20 @@ impl LessonPlayer {
     }
 
     /// Restarts the challenge, and plays its solution.
-    pub fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
+    pub(crate) fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
         let request = self.restart(simulation);
         self.progress.shows_solution = true;
         self.phase = Phase::Watching;
         request
     }
 
-    pub fn hint(&mut self) -> PlaybackRequest {
+    pub(crate) fn hint(&mut self) -> PlaybackRequest {
         self.progress.has_hint = true;
         PlaybackRequest::Stay
     }
 
     /// Records the answer to the step's question and plays the step. An answer cannot be changed.
-    pub fn answer(&mut self, answer: usize) -> PlaybackRequest {
+    pub(crate) fn answer(&mut self, answer: usize) -> PlaybackRequest {
         match self.chosen.get_mut(self.step_index) {
             Some(chosen) if self.phase == Phase::Reading => *chosen = Some(answer),
             _ => return PlaybackRequest::Stay,
@@ -149,7 +149,7 @@ impl LessonPlayer {
     }
 
     /// Begins an attempt. The simulation must be at the challenge's starting point.
-    pub fn begin_attempt(&mut self, simulation: &Simulation) {
+    pub(crate) fn begin_attempt(&mut self, simulation: &Simulation) {
         if self.is_challenged()
             && let Some(challenge) = self.prepared.challenge()
         {
@@ -172,7 +172,7 @@ impl LessonPlayer {
 
     /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the
     /// visitor returns to it.
-    pub fn act(&mut self) {
+    pub(crate) fn act(&mut self) {
         let is_expected = self.is_challenged() || self.tour().is_some();
         self.is_away = !is_expected || self.progress.shows_solution;
     }

@@ -1,7 +1,6 @@
 //! The facts about a bank on which the tour's tasks and sentences rest.
 
-use crate::model::queries::running;
-use crate::model::standing::BankChain;
+use crate::model::standing::{BankChain, running};
 use raftbank_bank::bank::{Transaction, Verdict};
 use raftbank_bank::base::{Index, ServerId, Time};
 use raftbank_bank::chain::Block;

@@ -28,7 +28,7 @@ use super::page::{StepPage, TourGuidance};
 use super::player::LessonPlayer;
 use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::{Command, LessonCommand, Travel};
-use crate::model::queries::members;
+use crate::model::standing::members;
 use progress::Stage;
 use raftbank_bank::disk::Disk;
 use raftbank_scenario::library::TOUR;

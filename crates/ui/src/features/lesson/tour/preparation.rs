@@ -6,9 +6,8 @@
 use super::evidence::{Fork, forgeable, is_stopped, is_waiting, stranded_leader};
 use super::task::{Task, changed_settings};
 use crate::model::queries::actions::{is_cut, remedy};
-use crate::model::queries::leader_id;
 use crate::model::standing::repair::is_repairing;
-use crate::model::standing::{self, Needs};
+use crate::model::standing::{self, Needs, leader_id};
 use crate::text::prose::{count_in_words, names};
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::Disk;
@@ -46,7 +45,7 @@ pub(super) fn prepare(
 
     // Two steps need payments, which the visitor may have skipped.
     if task == Task::Heal {
-        let server = leader_id(bank.world())?;
+        let server = leader_id(bank.world(), Needs::Role)?;
         bank.act(Action::Isolate { server });
         bank.pay(task)?;
         return bank.wait(|bank| bank.has_fork());

@@ -4,7 +4,7 @@ use super::evidence::{Fork, count_down, is_waiting, payments};
 use super::stops::{Stop, StopKind};
 use super::task::{TASKS, Task};
 use crate::features::chain_strip::hash::ShortHash;
-use crate::model::queries::{leader, members};
+use crate::model::standing::{Needs, leader, members};
 use crate::text::prose::{block, count_in_words};
 use raftbank_bank::base::{Term, Time};
 use raftbank_sim::sim::{Simulation, World};
@@ -60,7 +60,7 @@ impl TourProgress {
         let mut progress = Self {
             stage: Stage::Ready,
             since: world.now(),
-            term: leader(world).map(|leader| leader.raft().term()).unwrap_or_default(),
+            term: leader(world, Needs::Role).map(|leader| leader.raft().term()).unwrap_or_default(),
             fork: if task == Task::Heal { Fork::find(simulation, Time::ZERO) } else { None },
             turn: world.turn(),
             actions: world.actions().len(),
@@ -189,7 +189,7 @@ impl TourProgress {
                 is_down.then(|| format!("{only} went down, and the bank stopped."))
             }
             Task::Election => {
-                let leader = leader(world)?;
+                let leader = leader(world, Needs::Role)?;
                 let term = leader.raft().term();
                 (term > self.term).then(|| format!("{} was elected for term {term}.", leader.id()))
             }

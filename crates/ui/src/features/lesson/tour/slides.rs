@@ -3,8 +3,9 @@
 use super::evidence::{count_down, stranded_leader};
 use super::task::Task;
 use crate::features::lesson::player::{LessonPlayer, Phase};
-use crate::model::queries::{Condition, leader, leader_id, running};
+use crate::model::queries::Condition;
 use crate::model::standing::logs::Logs;
+use crate::model::standing::{Needs, leader, leader_id, running};
 use crate::model::tamper::{BlockStatus, Tampering, copy};
 use crate::text::prose::{all_servers, block, count_in_words};
 use raftbank_bank::base::ServerId;
@@ -24,7 +25,7 @@ pub(super) fn result(task: Task, world: &World) -> Option<String> {
     let copies = |tip: &Block| running(world).filter(|server| server.tip() == tip).count();
     match task {
         Task::PayOnOneServer | Task::Pay | Task::PayWithTwoDown => {
-            let leader = leader(world)?;
+            let leader = leader(world, Needs::Role)?;
             let tip = leader.tip();
             let payer = tip.body().transactions.first()?.from();
             let (place, holders) = (block(tip.height()), count_in_words(copies(tip), "server"));
@@ -33,21 +34,24 @@ pub(super) fn result(task: Task, world: &World) -> Option<String> {
         }
         Task::Crash => {
             let (down, _) = world.nodes().find(|(_, node)| node.server().is_none())?;
-            leader(world).is_none().then(|| format!("{down} is down, and the bank has stopped."))
+            leader(world, Needs::Role)
+                .is_none()
+                .then(|| format!("{down} is down, and the bank has stopped."))
         }
         Task::Election => {
-            let leader = leader(world).filter(|_| count_down(world) > 0)?;
+            let leader = leader(world, Needs::Role).filter(|_| count_down(world) > 0)?;
             Some(format!("{} is elected for term {}.", leader.id(), leader.raft().term()))
         }
         Task::PayInPartition => {
-            let (stranded, successor) = stranded_leader(world).zip(leader_id(world))?;
+            let (stranded, successor) =
+                stranded_leader(world).zip(leader_id(world, Needs::Role))?;
             Some(format!(
                 "{stranded} is cut off, and cannot commit. The majority has elected {successor}."
             ))
         }
         Task::Heal => {
             let all = world.nodes().count();
-            (copies(leader(world)?.tip()) == all)
+            (copies(leader(world, Needs::Role)?.tip()) == all)
                 .then(|| format!("{} have the same chain again.", capitalize(&all_servers(all))))
         }
         Task::Forge => {
@@ -71,7 +75,7 @@ pub(crate) fn forgery(player: &LessonPlayer, world: &World) -> Option<Tampering>
     let (server, forged) = forged_block(world)?;
 
     // The forged server no longer has the original, so the edit starts from the leader's.
-    let mut edit = Tampering::begin(world, leader_id(world)?, forged.height())?;
+    let mut edit = Tampering::begin(world, leader_id(world, Needs::Role)?, forged.height())?;
     let payments = &forged.body().transactions;
     let key = ServerKey::Block(forged.height()).to_string();
     edit.server = server;

@@ -6,7 +6,8 @@
 
 use super::evidence::is_waiting;
 use super::task::Task;
-use crate::model::queries::{members, voters_up, votes_needed};
+use crate::model::queries::{voters_up, votes_needed};
+use crate::model::standing::members;
 use crate::text::prose::{block, number};
 use raftbank_bank::base::{Endpoint, Index, Map, ServerId, Set, Term};
 use raftbank_bank::server::{Fact, Packet};

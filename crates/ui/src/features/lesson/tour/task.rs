@@ -7,8 +7,8 @@ use super::evidence::{Fork, count_down, forgeable, is_stopped, is_waiting, stran
 use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::Command;
 use crate::model::queries::actions::{can_afford, is_cut, pay};
-use crate::model::queries::running;
-use crate::model::queries::{client_ids, leader_id, members};
+use crate::model::queries::client_ids;
+use crate::model::standing::{Needs, leader_id, members, running};
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Membership, ServerId};
@@ -51,13 +51,13 @@ impl Task {
     /// Returns the server to which this step's payment goes first.
     pub(crate) fn payment_target(self, world: &World) -> Option<ServerId> {
         let stranded = if self == Self::PayInPartition { stranded_leader(world) } else { None };
-        stranded.or_else(|| leader_id(world))
+        stranded.or_else(|| leader_id(world, Needs::Role))
     }
 
     /// Returns the button for the next move, unless the bank has to do something first.
     pub(crate) fn next_move(self, world: &World) -> Option<FooterButton> {
         let crash = |server: ServerId| (format!("Crash {server}"), Action::Crash { server });
-        let leader = leader_id(world);
+        let leader = leader_id(world, Needs::Role);
         let (name, action) = match self {
             Self::Crash | Self::Election => crash(leader?),
             Self::PayWithTwoDown if count_down(world) < 2 => {
@@ -125,7 +125,10 @@ impl Task {
                 None => "No leader is cut off from the majority.",
             },
             _ if is_cut(world) => "The network has a cut.",
-            _ if needs_leader_gone && count_absent >= 2 && leader_id(world).is_some() => {
+            _ if needs_leader_gone
+                && count_absent >= 2
+                && leader_id(world, Needs::Role).is_some() =>
+            {
                 "Without the leader, no majority would be left."
             }
             _ => return None,
@@ -154,7 +157,7 @@ impl Task {
             Kind::Submit { .. } => (false, "checked a balance".to_owned()),
             Kind::Crash { server } => {
                 // A crash that leaves no leader is taken to have hit the leader.
-                let has_leader = leader_id(world).is_some();
+                let has_leader = leader_id(world, Needs::Role).is_some();
                 let is_asked = match self {
                     Self::Crash | Self::Election => !has_leader,
                     Self::PayWithTwoDown => has_leader && count_down(world) <= 2,

@@ -1,8 +1,8 @@
 //! Renders a form of Settings: its choices and fields, each with its refusal, and its buttons.
 
 use crate::features::settings::edits::Refusal;
-use crate::features::settings::form::Field;
 use crate::features::settings::view::{FieldView, FormView, Pending, Row, SeedView};
+use crate::model::command::settings::Field;
 use crate::model::command::{Command, SettingsCommand};
 use crate::widgets::choices;
 use crate::widgets::press::{press, value_of};

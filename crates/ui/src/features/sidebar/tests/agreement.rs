@@ -2,24 +2,20 @@
 //! agree about the same moment.
 
 use crate::features::chain_strip::card::CardState;
-use crate::features::diagram::{BlockState, ClusterDiagram, Emphasis, Tone};
+use crate::features::diagram::{BlockState, ClusterDiagram, Tone};
 use crate::features::inspector::Inspector;
 use crate::features::workspace::chain::chain;
-use crate::features::workspace::heights::BlocksPane;
 use crate::features::workspace::ledger::ledger;
-use crate::model::selection::{DiagramState, Selection, UiState};
+use crate::model::selection::{DiagramState, Emphasis, Selection, UiState};
 use crate::model::standing::{Claim, Headline};
+use crate::model::workspace::heights::BlocksPane;
 use crate::testing::{act, fresh, history_of, run_ms};
 use crate::text::typeset::typeset;
-use raftbank_bank::base::Rules;
-use raftbank_bank::base::{Endpoint, Index, ServerId, reached_by_quorum};
+use raftbank_bank::base::{Endpoint, Index, Rules, ServerId, reached_by_quorum};
 use raftbank_bank::server::Server;
 use raftbank_scenario::{Scenario, library, prepare_exactly};
-use raftbank_sim::sim::Action;
-use raftbank_sim::sim::Simulation;
-use raftbank_sim::sim::World;
 use raftbank_sim::sim::history::{Branches, History};
-use raftbank_sim::sim::swarm;
+use raftbank_sim::sim::{Action, Simulation, World, swarm};
 use raftbank_why::{self as why, Question};
 use test_effort::effort;
 

@@ -4,8 +4,7 @@
 //! message's delay divided by a real time is the speed at which it takes that long.
 
 use super::Speeds;
-use crate::model::queries::running;
-use crate::model::standing::{self, Headline, Needs};
+use crate::model::standing::{self, Headline, Needs, running};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::client::{RequestState, Status};

@@ -2,9 +2,9 @@
 //! it usable with a pointer, a keyboard or a screen reader.
 
 use crate::features::timeline::{Label, LeaderSpan, Pin, Seek, Track, TrackMarker};
-use crate::model::queries::term_tint;
 use crate::model::workspace::axis::Window;
 use crate::text::decimal::tenths;
+use crate::widgets::entry::term_tint;
 use crate::widgets::press::on;
 use crate::widgets::size::use_size;
 use std::fmt::Write as _;

@@ -1,9 +1,10 @@
 //! The component for views with a time axis. Handles zooming, panning and selection by mouse, touch
 //! and keyboard.
 
-use super::drawing::{Drawing, Size, Target, TimeView};
+use super::drawing::{Drawing, Size, TimeView};
 use super::svg::inline_layers;
 use super::{Axis, AxisCommand, View};
+use crate::model::workspace::axis::Target;
 use crate::platform::browser;
 use crate::text::decimal::tenths;
 use crate::text::time::format_exact;
@@ -52,7 +53,7 @@ pub fn view(
 }
 
 /// Renders a legend entry: an icon with this CSS class and SVG path, followed by its name.
-pub fn sign(class: impl Into<Classes>, d: &'static str, name: impl Into<AttrValue>) -> Html {
+pub(crate) fn sign(class: impl Into<Classes>, d: &'static str, name: impl Into<AttrValue>) -> Html {
     html! {
         <><svg viewBox="0 0 14 14" aria-hidden="true"><path class={class} {d} /></svg>{ name.into() }</>
     }

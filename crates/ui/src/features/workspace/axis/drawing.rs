@@ -4,7 +4,7 @@
 //! the browser about ten elements. Lengths are CSS pixels at the default font size. A [`Target`] is
 //! something that the user can point at, such as an event, a request or a moment.
 
-pub use crate::model::workspace::axis::Target;
+use crate::model::workspace::axis::Target;
 
 use super::style::{Colour, Style};
 use super::{Axis, Window};
@@ -37,7 +37,7 @@ pub enum Align {
 }
 
 impl Align {
-    pub fn anchor(self) -> &'static str {
+    pub(crate) fn anchor(self) -> &'static str {
         ["start", "middle", "end"][self as usize]
     }
 }
@@ -69,7 +69,7 @@ fn character_width(character: char) -> f64 {
 }
 
 impl Label {
-    pub fn new(x: f64, y: f64, text: impl Into<String>, ink: Colour) -> Self {
+    pub(crate) fn new(x: f64, y: f64, text: impl Into<String>, ink: Colour) -> Self {
         Self {
             x,
             y,
@@ -83,11 +83,11 @@ impl Label {
         }
     }
 
-    pub fn bold(self) -> Self {
+    pub(crate) fn bold(self) -> Self {
         Self { is_bold: true, ..self }
     }
 
-    pub fn aligned(self, align: Align) -> Self {
+    pub(crate) fn aligned(self, align: Align) -> Self {
         Self { align, ..self }
     }
 
@@ -97,7 +97,7 @@ impl Label {
     }
 
     /// Creates a row heading: bold and right-aligned.
-    pub fn name(x: f64, y: f64, text: impl Into<String>) -> Self {
+    pub(crate) fn name(x: f64, y: f64, text: impl Into<String>) -> Self {
         Self { size: 13.0, ..Self::new(x, y, text, Colour::INK).bold().aligned(Align::End) }
     }
 
@@ -107,7 +107,7 @@ impl Label {
     }
 
     /// Estimates the rendered width, with some margin because system fonts differ.
-    pub fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         let spare = if self.is_bold { 1.08 } else { 1.02 };
         self.text.chars().map(character_width).sum::<f64>() * self.size * spare
     }
@@ -117,7 +117,7 @@ impl Label {
     }
 
     /// Whether two labels overlap.
-    pub fn covers(&self, other: &Self) -> bool {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
         let is_apart = |first: &Self, second: &Self| first.left() + first.width() <= second.left();
         (self.y - other.y).abs() < self.size && !is_apart(self, other) && !is_apart(other, self)
     }
@@ -156,12 +156,12 @@ pub struct Plot {
 }
 
 impl Plot {
-    pub fn x(&self, time: Time) -> f64 {
+    pub(crate) fn x(&self, time: Time) -> f64 {
         self.left + self.window.place(time) * (self.right - self.left)
     }
 
     /// Returns the x range of a time interval, clipped to the plot, or `None` if it is not visible.
-    pub fn stretch(&self, from: Time, to: Time) -> Option<(f64, f64)> {
+    pub(crate) fn stretch(&self, from: Time, to: Time) -> Option<(f64, f64)> {
         let (from, to) = (self.x(from).max(self.left), self.x(to).min(self.right));
         (to > from).then_some((from, to))
     }
@@ -183,17 +183,17 @@ pub struct Drawing {
 }
 
 impl Drawing {
-    pub fn new(width: f64, height: f64) -> Self {
+    pub(crate) fn new(width: f64, height: f64) -> Self {
         Self { width, height, ..Self::default() }
     }
 
     /// Starts a new layer, drawn on top of the previous ones.
-    pub fn next_layer(&mut self) {
+    pub(crate) fn next_layer(&mut self) {
         self.layer = self.paths.len();
     }
 
     /// Returns a pen for the current layer's path with this style, creating the path if needed.
-    pub fn path(&mut self, style: Style) -> Pen<'_> {
+    pub(crate) fn path(&mut self, style: Style) -> Pen<'_> {
         let own = self.paths[self.layer..].iter().position(|(other, _)| *other == style);
         let index = own.map_or(self.paths.len(), |index| self.layer + index);
         if own.is_none() {
@@ -202,16 +202,16 @@ impl Drawing {
         Pen(&mut self.paths[index].1)
     }
 
-    pub fn write(&mut self, label: Label) {
+    pub(crate) fn write(&mut self, label: Label) {
         self.words.push(label);
     }
 
-    pub fn add_spot(&mut self, target: Target, from: (f64, f64), to: (f64, f64)) {
+    pub(crate) fn add_spot(&mut self, target: Target, from: (f64, f64), to: (f64, f64)) {
         self.spots.push(HitArea { target, from, to });
     }
 
     /// Adds a label if it fits between two x coordinates and overlaps no other label.
-    pub fn write_if_free(&mut self, label: Label, (from, to): (f64, f64)) {
+    pub(crate) fn write_if_free(&mut self, label: Label, (from, to): (f64, f64)) {
         self.write_first_free([(label, (from, to))]);
     }
 
@@ -234,7 +234,7 @@ impl Drawing {
     }
 
     /// Adds a plot, with time labels above it and a vertical grid line at each.
-    pub fn add_plot(&mut self, plot: Plot) {
+    pub(crate) fn add_plot(&mut self, plot: Plot) {
         for (at, label) in plot.window.ticks(((plot.right - plot.left) / 90.0).max(1.0) as u32) {
             let x = plot.x(at);
             self.path(Style::line(Colour::LINE, 1.0)).line((x, plot.top), (x, plot.bottom));
@@ -254,7 +254,7 @@ impl Drawing {
     }
 
     /// Outlines the focused target, on a layer above everything else.
-    pub fn add_focus(&mut self, focus: Option<Target>) {
+    pub(crate) fn add_focus(&mut self, focus: Option<Target>) {
         let area = self.spots.iter().find(|area| Some(area.target) == focus).copied();
         if let Some(HitArea { from, to, .. }) = area {
             self.next_layer();
@@ -268,7 +268,7 @@ impl Drawing {
 
     /// Returns the target at a point: the nearest hit area in reach. Falls back to the time at `x`
     /// if the point is above the plot or the drawing has no hit areas.
-    pub fn target_at(&self, x: f64, y: f64) -> Option<Target> {
+    pub(crate) fn target_at(&self, x: f64, y: f64) -> Option<Target> {
         let measured = self.spots.iter().map(|area| (area.distance((x, y)), area.target));
         let in_reach = measured.filter(|(distance, _)| *distance < HIT_DISTANCE);
         let nearest = in_reach.min_by(|one, other| one.0.total_cmp(&other.0));
@@ -280,7 +280,7 @@ impl Drawing {
     }
 
     /// Returns the plot nearest to a point.
-    pub fn plot_at(&self, x: f64, y: f64) -> Plot {
+    pub(crate) fn plot_at(&self, x: f64, y: f64) -> Plot {
         let distance = |plot: &&Plot| {
             (x - x.clamp(plot.left, plot.right)).hypot(y - y.clamp(plot.top, plot.bottom))
         };
@@ -291,7 +291,7 @@ impl Drawing {
 
     /// Returns the target to the right or left of `from`, or the first or last one if `from` is
     /// `None`.
-    pub fn next_target(&self, from: Option<Target>, forward: bool) -> Option<Target> {
+    pub(crate) fn next_target(&self, from: Option<Target>, forward: bool) -> Option<Target> {
         if self.spots.is_empty() {
             return self.next_moment(from, forward);
         }
@@ -319,14 +319,14 @@ impl Drawing {
 }
 
 /// Marker shapes, as SVG path data relative to their centre.
-pub const SQUARE: &str = "m-4.5-4.5h9v9h-9z";
-pub const DIAMOND: &str = "m0-6 6 6-6 6-6-6z";
-pub const TRIANGLE: &str = "m0-6 5.7 10.2h-11.4z";
+pub(crate) const SQUARE: &str = "m-4.5-4.5h9v9h-9z";
+pub(crate) const DIAMOND: &str = "m0-6 6 6-6 6-6-6z";
+pub(crate) const TRIANGLE: &str = "m0-6 5.7 10.2h-11.4z";
 pub(crate) const REFUSAL: &str = "m0-5a5 5 0 1 0 0 10a5 5 0 1 0 0-10m-3.5 8.5 7-7";
-pub const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
+pub(crate) const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
 
 /// Appends shapes to one SVG path.
-pub struct Pen<'a>(&'a mut String);
+pub(crate) struct Pen<'a>(&'a mut String);
 
 impl Pen<'_> {
     fn number(&mut self, value: f64) {
@@ -340,28 +340,28 @@ impl Pen<'_> {
         self.number(y);
     }
 
-    pub fn through(&mut self, places: impl IntoIterator<Item = (f64, f64)>) {
+    pub(crate) fn through(&mut self, places: impl IntoIterator<Item = (f64, f64)>) {
         for (index, at) in places.into_iter().enumerate() {
             self.point(if index == 0 { 'M' } else { 'L' }, at);
         }
     }
 
-    pub fn line(&mut self, from: (f64, f64), to: (f64, f64)) {
+    pub(crate) fn line(&mut self, from: (f64, f64), to: (f64, f64)) {
         self.through([from, to]);
     }
 
-    pub fn rectangle(&mut self, (left, top): (f64, f64), (right, bottom): (f64, f64)) {
+    pub(crate) fn rectangle(&mut self, (left, top): (f64, f64), (right, bottom): (f64, f64)) {
         self.through([(left, top), (right, top), (right, bottom), (left, bottom)]);
         self.0.push('Z');
     }
 
     /// Draws a marker shape, such as [`DIAMOND`], centred on a point.
-    pub fn sign(&mut self, at: (f64, f64), sign: &str) {
+    pub(crate) fn sign(&mut self, at: (f64, f64), sign: &str) {
         self.point('M', at);
         self.0.push_str(sign);
     }
 
-    pub fn disc(&mut self, (x, y): (f64, f64), radius: f64) {
+    pub(crate) fn disc(&mut self, (x, y): (f64, f64), radius: f64) {
         self.point('M', (x - radius, y));
         for side in [2.0, -2.0] {
             self.point('a', (radius, radius));

@@ -9,4 +9,4 @@ pub mod drawing;
 pub(crate) mod style;
 pub mod svg;
 
-pub use crate::model::workspace::axis::*;
+use crate::model::workspace::axis::{Axis, AxisCommand, View, Window};

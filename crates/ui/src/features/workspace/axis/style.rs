@@ -5,21 +5,21 @@
 pub struct Colour(pub &'static str, pub &'static str);
 
 impl Colour {
-    pub const INK: Self = Self("var(--ink)", "#1a1b1e");
-    pub const SOFT: Self = Self("var(--ink-2)", "#54545a");
-    pub const FAINT: Self = Self("var(--ink-3)", "#66655f");
-    pub const LINE: Self = Self("var(--line)", "#e2dfd7");
-    pub const MARK: Self = Self("var(--mark)", "#7f7c74");
-    pub const SURFACE: Self = Self("var(--surface)", "#ffffff");
-    pub const GROUND: Self = Self("var(--ground)", "#eeece6");
-    pub const ON_INK: Self = Self("var(--on-ink)", "#ffffff");
-    pub const ACCENT: Self = Self("var(--accent)", "#2450c6");
-    pub const MONEY: Self = Self("var(--money)", "#0b6a49");
-    pub const MONEY_SOFT: Self = Self("var(--money-soft)", "#dcefe4");
-    pub const OPEN: Self = Self("var(--open)", "#8d4c00");
-    pub const OPEN_SOFT: Self = Self("var(--open-soft)", "#fbecd0");
-    pub const BROKEN: Self = Self("var(--broken)", "#b3152e");
-    pub const BROKEN_SOFT: Self = Self("var(--broken-soft)", "#fce8ea");
+    pub(crate) const INK: Self = Self("var(--ink)", "#1a1b1e");
+    pub(crate) const SOFT: Self = Self("var(--ink-2)", "#54545a");
+    pub(crate) const FAINT: Self = Self("var(--ink-3)", "#66655f");
+    pub(crate) const LINE: Self = Self("var(--line)", "#e2dfd7");
+    pub(crate) const MARK: Self = Self("var(--mark)", "#7f7c74");
+    pub(crate) const SURFACE: Self = Self("var(--surface)", "#ffffff");
+    pub(crate) const GROUND: Self = Self("var(--ground)", "#eeece6");
+    pub(crate) const ON_INK: Self = Self("var(--on-ink)", "#ffffff");
+    pub(crate) const ACCENT: Self = Self("var(--accent)", "#2450c6");
+    pub(crate) const MONEY: Self = Self("var(--money)", "#0b6a49");
+    pub(crate) const MONEY_SOFT: Self = Self("var(--money-soft)", "#dcefe4");
+    pub(crate) const OPEN: Self = Self("var(--open)", "#8d4c00");
+    pub(crate) const OPEN_SOFT: Self = Self("var(--open-soft)", "#fbecd0");
+    pub(crate) const BROKEN: Self = Self("var(--broken)", "#b3152e");
+    pub(crate) const BROKEN_SOFT: Self = Self("var(--broken-soft)", "#fce8ea");
     const TERMS: [Self; 6] = [
         Self("var(--t0)", "#6a6d72"),
         Self("var(--t1)", "#7b52a8"),
@@ -30,7 +30,7 @@ impl Colour {
     ];
 
     /// Returns a term's colour, cycling through six.
-    pub fn of_term(term: u64) -> Self {
+    pub(crate) fn of_term(term: u64) -> Self {
         Self::TERMS[(term % 6) as usize]
     }
 }
@@ -47,23 +47,23 @@ pub struct Style {
 }
 
 impl Style {
-    pub const fn fill(colour: Colour) -> Self {
+    pub(crate) const fn fill(colour: Colour) -> Self {
         Self { fill: Some(colour), stroke: None, width: 0.0, dash: "", opacity: 1.0 }
     }
 
-    pub const fn line(colour: Colour, width: f64) -> Self {
+    pub(crate) const fn line(colour: Colour, width: f64) -> Self {
         Self { fill: None, stroke: Some(colour), width, dash: "", opacity: 1.0 }
     }
 
-    pub const fn dashed(self, dash: &'static str) -> Self {
+    pub(crate) const fn dashed(self, dash: &'static str) -> Self {
         Self { dash, ..self }
     }
 
-    pub const fn outlined(self, colour: Colour, width: f64) -> Self {
+    pub(crate) const fn outlined(self, colour: Colour, width: f64) -> Self {
         Self { stroke: Some(colour), width, ..self }
     }
 
-    pub const fn pale(self, opacity: f64) -> Self {
+    pub(crate) const fn pale(self, opacity: f64) -> Self {
         Self { opacity, ..self }
     }
 }

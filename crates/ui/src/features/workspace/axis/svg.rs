@@ -24,12 +24,13 @@ pub fn svg(drawing: &Drawing, title: &str) -> String {
 }
 
 /// Serializes a drawing's elements for use inside the page, with colours as CSS variables.
-pub fn inline_svg(drawing: &Drawing) -> String {
+#[cfg(test)]
+pub(crate) fn inline_svg(drawing: &Drawing) -> String {
     elements(drawing, |ink| ink.0)
 }
 
-/// Like [`inline_svg`], but returns the paths and the labels separately, so that a new path does not
-/// change the positions of the labels in the document.
+/// Serializes a drawing for the page. The paths and the labels are separate, so that a new path does
+/// not change the positions of the labels in the document.
 #[cfg(target_arch = "wasm32")]
 pub(super) fn inline_layers(drawing: &Drawing) -> [String; 2] {
     layers(drawing, |ink| ink.0, "")

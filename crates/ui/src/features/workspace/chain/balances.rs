@@ -9,14 +9,14 @@ use raftbank_bank::chain::Block;
 
 /// Balances after a block: one row for the agreed chain, and one for a disk that is being edited.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Balances {
+pub(crate) struct Balances {
     pub height: u64,
     pub accounts: Vec<AccountId>,
     pub rows: Vec<Row>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub(crate) struct Row {
     /// The row's heading, such as `On S5's disk`.
     pub name: String,
     /// Each balance, and whether it differs from the agreed one. There are none if one is negative.
@@ -26,7 +26,7 @@ pub struct Row {
 
 /// Computes the balances after block `index`, or after the last committed block. The table is empty
 /// if the block is pruned or no server is up.
-pub fn after(
+pub(crate) fn after(
     logs: &Logs,
     index: Option<Index>,
     committed: Index,

@@ -16,7 +16,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the view. One listener serves all cards, and finds the block by its element's id.
-pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) -> Html {
+pub(crate) fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) -> Html {
     let onclick = on((chain.clone(), send.clone()), move |(chain, send), event: MouseEvent| {
         let hit = browser::closest_id(&event, "[role=option]").and_then(|id| block_at(&id));
         let block = hit.and_then(|(row, index)| {

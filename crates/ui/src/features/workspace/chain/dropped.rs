@@ -6,11 +6,12 @@
 
 use super::{ChainBlock, Selected};
 use crate::features::chain_strip::card::{BlockCard, CardState};
-use crate::model::standing::logs::{Held, Logs};
+use crate::model::standing::logs::Logs;
 use crate::model::standing::main_chain::MainChain;
 use raftbank_bank::base::{Index, ServerId, Set, Term};
 use raftbank_bank::chain::Block;
 use raftbank_sim::sim::history::{Branches, Loss};
+use raftbank_sim::sim::view::Held;
 use raftbank_text::list_or_nobody;
 use raftbank_why::will_or_may;
 
@@ -23,7 +24,7 @@ const BLOCKS_MAX: usize = 6;
 
 /// A fork: consecutive blocks outside the agreed chain, with a sentence on their fate.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Branch {
+pub(crate) struct Branch {
     pub blocks: Vec<ChainBlock>,
     pub note: String,
 }
@@ -38,7 +39,7 @@ struct Dropped {
 }
 
 /// Collects the forks, newest first. Skips the log of `excluded`, which has a row of its own.
-pub fn branches(
+pub(crate) fn branches(
     branches: &Branches,
     logs: &Logs,
     excluded: Option<ServerId>,

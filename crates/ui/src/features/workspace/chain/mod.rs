@@ -34,7 +34,7 @@ use raftbank_why::Question;
 
 /// View model of the Chain view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Chain {
+pub(crate) struct Chain {
     /// The range of visible indexes.
     pub heights: IndexRange,
     /// The agreed chain, followed by any disk that is edited, damaged or differs at the selected
@@ -50,7 +50,7 @@ pub struct Chain {
 
 /// The visible part of one chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub(crate) struct Row {
     /// The row's heading, such as `On S5's disk`.
     pub name: String,
     /// A remark after the heading, such as `edited, not written yet`.
@@ -60,7 +60,7 @@ pub struct Row {
 
 /// A block as the view draws it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChainBlock {
+pub(crate) struct ChainBlock {
     pub height: u64,
     pub term: u64,
     pub hash: Hash,
@@ -77,7 +77,7 @@ pub struct ChainBlock {
 type Selected = Option<(ServerId, Index)>;
 
 /// Builds the view model for the displayed moment.
-pub fn chain(branches: &Branches, state: &UiState) -> Chain {
+pub(crate) fn chain(branches: &Branches, state: &UiState) -> Chain {
     let pane = state.workspace.chain;
     let logs = Logs::with_commits(branches.shown());
     let main = MainChain::agreed(&logs);
@@ -215,7 +215,7 @@ impl ChainBlock {
     }
 
     /// Returns the command that selects this block, or explains it if no server stores it any more.
-    pub fn select(&self) -> Command {
+    pub(crate) fn select(&self) -> Command {
         match self.holder {
             Some(server) => Command::Select(Some(Selection::Block(server, Index(self.height)))),
             None => Command::Why(Some(Question::Hash(self.hash.to_string()[..16].to_owned()))),
@@ -225,7 +225,7 @@ impl ChainBlock {
 
 impl Row {
     /// Returns the command that moves the selection for an arrow key, Home or End.
-    pub fn after_key(&self, key: &str, heights: &IndexRange) -> Option<Command> {
+    pub(crate) fn after_key(&self, key: &str, heights: &IndexRange) -> Option<Command> {
         let selected = self.blocks.iter().find(|block| block.is_selected);
         let from = selected.or(self.blocks.last())?;
         let index = match key {
@@ -245,6 +245,6 @@ const CARD: u64 = 192;
 const GAP: u64 = 20;
 
 /// Returns how many blocks fit into a pane of this width.
-pub fn columns(width: u32) -> u64 {
+pub(crate) fn columns(width: u32) -> u64 {
     ((u64::from(width) + GAP) / (CARD + GAP)).max(1)
 }

@@ -1,6 +1,6 @@
 //! The Chain view's search: finds a block by its index, its hash or a payment in it.
 
-pub use crate::model::workspace::Search;
+use crate::model::workspace::Search;
 
 use super::{ChainBlock, dropped, index_range};
 use crate::features::chain_strip::card::{BlockCard, CardState};
@@ -19,7 +19,7 @@ const DIGITS_MIN: usize = 4;
 
 /// Finds the newest block that matches `text`. Repeating the `last` query moves on to the next
 /// match.
-pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<ChainBlock>) {
+pub(crate) fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<ChainBlock>) {
     let text = text.trim().to_ascii_lowercase();
     if text.is_empty() {
         return (Search::default(), None);

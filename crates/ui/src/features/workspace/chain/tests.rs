@@ -1,12 +1,12 @@
 //! Snapshot tests of the Chain view model and its search.
 
-use super::search::Search;
 use super::{Chain, ChainBlock, chain, search};
 use crate::features::chain_strip::Strip;
 use crate::features::chain_strip::card::CardState;
 use crate::features::workspace::testing::{Bank, act, advance, from_history, with_diverged_leader};
 use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::tamper::Tampering;
+use crate::model::workspace::Search;
 use crate::platform::address::Display;
 use crate::testing::history_of;
 use expect_test::expect;

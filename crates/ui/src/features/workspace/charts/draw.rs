@@ -1,11 +1,9 @@
 //! Draws the Charts view: a grid of small charts, each with its value at one moment.
 
 use super::{Chart, Charts, Point};
-use crate::features::workspace::axis::Axis;
-use crate::features::workspace::axis::drawing::{
-    Align, Drawing, Label, Plot, Size, Target, TimeView,
-};
+use crate::features::workspace::axis::drawing::{Align, Drawing, Label, Plot, Size, TimeView};
 use crate::features::workspace::axis::style::{Colour, Style};
+use crate::model::workspace::axis::{Axis, Target};
 use crate::text::decimal::tenths;
 use crate::text::time::format_exact;
 use raftbank_bank::base::Time;

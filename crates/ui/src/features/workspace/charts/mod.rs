@@ -6,9 +6,9 @@ mod pending;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::features::workspace::axis::{Axis, TimeBounds, Window, source};
 use crate::features::workspace::faults::Faults;
 use crate::model::selection::{Selection, UiState};
+use crate::model::workspace::axis::{Axis, TimeBounds, Window, source};
 use crate::model::workspace::requests;
 use pending::Levels;
 use raftbank_bank::base::{Span, Time};
@@ -20,7 +20,7 @@ use raftbank_why::took;
 
 /// View model of the Charts view.
 #[derive(Clone, Debug, Default)]
-pub struct Charts {
+pub(crate) struct Charts {
     pub axis: Axis,
     pub charts: Vec<Chart>,
     pub faults: Faults,
@@ -29,7 +29,7 @@ pub struct Charts {
 
 /// One metric over time.
 #[derive(Clone, Debug, Default)]
-pub struct Chart {
+pub(crate) struct Chart {
     pub metric: Metric,
     /// The subtitle, such as `pending requests`.
     pub about: &'static str,
@@ -48,7 +48,7 @@ pub struct Chart {
 
 /// The quantity that a [`Chart`] shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Metric {
+pub(crate) enum Metric {
     #[default]
     Latency,
     Committed,
@@ -59,7 +59,7 @@ pub enum Metric {
 }
 
 impl Metric {
-    pub fn title(self) -> &'static str {
+    pub(crate) fn title(self) -> &'static str {
         match self {
             Self::Latency => "Median latency",
             Self::Committed => "Committed",
@@ -73,7 +73,7 @@ impl Metric {
 
 /// The measurement for one time interval. `value` is `None` if there was nothing to measure.
 #[derive(Clone, Copy, Debug)]
-pub struct Point {
+pub(crate) struct Point {
     pub from: Time,
     pub to: Time,
     pub value: Option<f64>,
@@ -81,7 +81,7 @@ pub struct Point {
 
 impl Charts {
     /// Counts the refusals in the visible time range.
-    pub fn refused(&self) -> u64 {
+    pub(crate) fn refused(&self) -> u64 {
         self.count_refusals(|_| true)
     }
 
@@ -101,7 +101,7 @@ impl Charts {
 
 impl Chart {
     /// Returns the exact value at `time` if it is known, and else that of the interval around it.
-    pub fn at(&self, time: Time) -> Option<f64> {
+    pub(crate) fn at(&self, time: Time) -> Option<f64> {
         self.exactly_at(time).or_else(|| self.point_at(time)?.value)
     }
 
@@ -127,7 +127,7 @@ impl Chart {
     }
 
     /// Formats the value at `time` with its unit, or a dash if there is none.
-    pub fn words_at(&self, time: Time) -> String {
+    pub(crate) fn words_at(&self, time: Time) -> String {
         let Some(value) = self.at(time) else { return "–".to_owned() };
         let is_bound = self.is_peak && value > 0.0 && self.exactly_at(time).is_none();
         let bound = if is_bound { "≤ " } else { "" };
@@ -135,7 +135,7 @@ impl Chart {
     }
 
     /// Formats the value at `time` as a phrase, such as `9 payments in 400 ms`.
-    pub fn fact_at(&self, time: Time) -> String {
+    pub(crate) fn fact_at(&self, time: Time) -> String {
         match self.at(time) {
             None => "no data".to_owned(),
             // These titles already say what is measured.
@@ -157,7 +157,7 @@ const POINTS_MAX: u64 = 128;
 const WINDOW_MIN: Span = Span::secs(4);
 
 /// Builds the charts for the visible time range.
-pub fn charts(branches: &Branches, state: &UiState) -> Charts {
+pub(crate) fn charts(branches: &Branches, state: &UiState) -> Charts {
     // `run` is the simulation at the end of the run, even while a past moment is displayed. Its
     // metrics cover the whole run, whereas the trace keeps only recent events, so the axis is not
     // limited to the trace.

@@ -1,10 +1,10 @@
 //! Tests of the Charts view model: measured values and the number of points.
 
 use super::*;
-use crate::features::workspace::axis::View;
-use crate::features::workspace::axis::drawing::{Size, Target, TimeView};
+use crate::features::workspace::axis::drawing::{Size, TimeView};
 use crate::features::workspace::testing::{act, advance, bank, from_history};
 use crate::model::selection::UiState;
+use crate::model::workspace::axis::{Target, View};
 use crate::testing::{at, history_of, sample_random_run};
 use expect_test::expect;
 use raftbank_bank::base::Rules;

@@ -5,11 +5,11 @@ use crate::features::workspace::axis::component::sign;
 use crate::features::workspace::charts::Charts;
 use crate::features::workspace::faults::{FaultKind, Faults, LeaderSpan};
 use crate::features::workspace::history::Verdict;
-use crate::features::workspace::spacetime::Kind;
 use crate::model::command::Command;
-use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
+use crate::model::workspace::MessageKind as Kind;
 use crate::widgets::Glyph;
+use crate::widgets::entry::term_tint;
 use crate::widgets::press::press_all;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub fn kinds(
 }
 
 /// Renders the History view's legend, which starts with the linearizability verdict.
-pub fn verdict(verdict: &Verdict, send: &Callback<Command>) -> Html {
+pub(crate) fn verdict(verdict: &Verdict, send: &Callback<Command>) -> Html {
     html! {
         <>
             { verdict_summary(verdict, send) }
@@ -82,10 +82,10 @@ pub(crate) fn charts(charts: &Charts) -> Html {
 }
 
 /// Renders the kinds of fault and the leaders in the visible range.
-pub fn faults(faults: &Faults) -> Html {
+pub(crate) fn faults(faults: &Faults) -> Html {
     let fault_names: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
     let older = faults.leader_spans.len().saturating_sub(LEADERS_MAX);
-    let leader_entry = |LeaderSpan { leader, span: span }: &LeaderSpan| {
+    let leader_entry = |LeaderSpan { leader, span }: &LeaderSpan| {
         let class = classes!("leader-span", term_tint(span.term));
         let label = format!("{leader} leads term {}", span.term);
         html! { <em key={label.clone()}>{ sign(class, "M0 5h14v4h-14z", label) }</em> }

@@ -4,10 +4,9 @@ use super::{Activity, Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::features::workspace::WorkspaceCommand;
 use crate::features::workspace::component::request::summary;
 use crate::model::command::Command;
-use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
 use crate::text::decimal::{Decimal, hundredths};
-use crate::widgets::entry::{EntryState, entry};
+use crate::widgets::entry::{EntryState, entry, term_tint};
 use crate::widgets::press::press;
 use raftbank_bank::bank::Operation;
 use yew::prelude::*;
@@ -22,7 +21,7 @@ const LEGEND: [(Activity, &str); 5] = [
 ];
 
 /// Renders the view: a toolbar with the legend, the list of requests, and the chart.
-pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
+pub(crate) fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
     // `way` is the chart of the followed request.
     let Some(chart) = &model.waterfall else {
         return html! { <p class="nothing">{ "No requests yet." }</p> };

@@ -10,13 +10,13 @@ pub(crate) mod component;
 mod tests;
 pub(crate) mod view_model;
 
-pub use crate::model::workspace::FollowState;
+use crate::model::workspace::FollowState;
 
 use crate::model::workspace::requests::RequestSummary;
 use raftbank_bank::bank::RequestId;
 
 /// View model of the Follow view.
-pub struct Follow {
+pub(crate) struct Follow {
     /// Recent requests, newest first.
     pub requests: Vec<RequestItem>,
     /// The chart of the followed request, if there is one.
@@ -26,7 +26,7 @@ pub struct Follow {
 
 /// An entry in the list of requests.
 #[derive(Clone, PartialEq)]
-pub struct RequestItem {
+pub(crate) struct RequestItem {
     pub id: RequestId,
     /// The operation, such as `pays Bob 4` or `150 to Bob, refused: insufficient funds`.
     pub operation: String,
@@ -40,7 +40,7 @@ pub struct RequestItem {
 }
 
 /// The chart of the followed request. Positions are fractions of the axis, from 0 to 1.
-pub struct Waterfall {
+pub(crate) struct Waterfall {
     /// Accessible name, such as `Where the 118 ms of Alice’s payment went`.
     pub title: String,
     pub summary: RequestSummary,
@@ -62,7 +62,7 @@ pub struct Waterfall {
 
 /// One phase of the request.
 #[derive(Default)]
-pub struct Row {
+pub(crate) struct Row {
     /// The phase's label, such as `S2 mines block 8`.
     pub name: String,
     pub took: Option<String>,
@@ -76,7 +76,7 @@ pub struct Row {
 }
 
 /// A bar between two positions on the axis.
-pub struct Bar {
+pub(crate) struct Bar {
     pub activity: Activity,
     pub from: f64,
     pub to: f64,
@@ -84,7 +84,7 @@ pub struct Bar {
 
 /// The meaning of a [`Bar`]. `Disk` is a write, and `Stored` its acknowledgement in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Activity {
+pub(crate) enum Activity {
     Asked,
     Waiting,
     Mining,
@@ -98,7 +98,7 @@ pub enum Activity {
 
 impl Activity {
     /// Returns the CSS class.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Asked => "asked",
             Self::Waiting => "waiting",

@@ -3,7 +3,7 @@
 use super::view_model::view;
 use super::{Follow, FollowState};
 use crate::features::workspace::testing::{Bank, act, advance, bank_of};
-use crate::model::queries::leader_id;
+use crate::model::standing::{Needs, leader_id};
 use expect_test::{Expect, expect};
 
 /// Returns a five-server cluster that has elected a leader.
@@ -105,7 +105,7 @@ fn the_longest_wait_is_followed_unless_another_is_chosen() {
     let mut bank = with_leader();
     act(&mut bank, "Alice: transfer Bob 1");
     advance(&mut bank, 1_000);
-    let leader = leader_id(bank.shown().world()).expect("there is a leader");
+    let leader = leader_id(bank.shown().world(), Needs::Role).expect("there is a leader");
     act(&mut bank, &format!("isolate {leader}"));
     advance(&mut bank, 1);
     for payment in ["Alice: transfer Bob 2", "Bob: transfer Alice 3"] {
@@ -129,7 +129,7 @@ fn the_longest_wait_is_followed_unless_another_is_chosen() {
 #[test]
 fn an_isolated_leader_waits_for_acknowledgements() {
     let mut bank = with_leader();
-    let leader = leader_id(bank.shown().world()).expect("there is a leader");
+    let leader = leader_id(bank.shown().world(), Needs::Role).expect("there is a leader");
     act(&mut bank, &format!("isolate {leader}"));
     advance(&mut bank, 1);
     act(&mut bank, &format!("Alice: transfer Bob 10 via {leader}"));

@@ -3,8 +3,9 @@
 //! axis.
 
 use super::{Activity, Bar, Follow, FollowState, RequestItem, Row, Waterfall};
-use crate::features::workspace::axis::{Window, round_step};
-use crate::model::queries::{is_refused_in, members};
+use crate::model::queries::is_refused_in;
+use crate::model::standing::members;
+use crate::model::workspace::axis::{Window, round_step};
 use crate::model::workspace::requests::{RequestStatus, RequestSummary, is_refused_at_once};
 use crate::text::prose::{number, out_of};
 use crate::text::time::format_time;
@@ -18,8 +19,7 @@ use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::{EventId, EventKind, Trace};
 use raftbank_text::thousands;
 use raftbank_view::Tally;
-use raftbank_why::LegKind;
-use raftbank_why::{BlockCopy, Leg, RequestPath, follow, took};
+use raftbank_why::{BlockCopy, Leg, LegKind, RequestPath, follow, took};
 
 /// Number of most recent requests that are listed.
 const REQUESTS_MAX: usize = 24;
@@ -28,7 +28,7 @@ const REQUESTS_MAX: usize = 24;
 const TICKS_MAX: u32 = 7;
 
 /// Builds the view model for the chosen request, else the oldest pending one, else the newest.
-pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
+pub(crate) fn view(simulation: &Simulation, state: FollowState) -> Follow {
     let now = simulation.world().now();
 
     // List all clients' requests, newest first, and choose the one to follow.

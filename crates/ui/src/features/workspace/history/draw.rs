@@ -2,12 +2,12 @@
 //! runs from a request to its response, and its marker is the linearization point.
 
 use super::{Client, History, Kind, Operation};
-use crate::features::workspace::axis::Axis;
 use crate::features::workspace::axis::drawing::{
-    Align, DIAMOND, Drawing, Label, Plot, Size, Target, TimeView,
+    Align, DIAMOND, Drawing, Label, Plot, Size, TimeView,
 };
 use crate::features::workspace::axis::style::{Colour, Style};
 use crate::model::selection::Selection;
+use crate::model::workspace::axis::{Axis, Target};
 use crate::text::time::format_exact;
 
 /// Top and bottom margins in pixels.

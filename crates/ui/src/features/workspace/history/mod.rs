@@ -9,17 +9,15 @@ pub(crate) mod operations;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::features::workspace::axis::source;
-use crate::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::features::workspace::faults::Faults;
 use crate::model::selection::{Selection, UiState};
+use crate::model::workspace::axis::{Axis, TimeBounds, Window, source};
 use operations::{TracedOperation, find};
 use raftbank_bank::bank::{RequestId, Verdict as Answer};
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::check::Property;
-use raftbank_sim::sim::Simulation;
-use raftbank_sim::sim::World;
 use raftbank_sim::sim::history::Branches;
+use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::sentence;
 
 /// The least time range, and the number of latest requests, that are shown before the user zooms.
@@ -30,7 +28,7 @@ const LATEST_REQUESTS: usize = 10;
 const ROWS_MAX: usize = 6;
 
 /// View model of the History view.
-pub struct History {
+pub(crate) struct History {
     pub axis: Axis,
     pub verdict: Verdict,
     pub clients: Vec<Client>,
@@ -40,7 +38,7 @@ pub struct History {
 
 /// The linearizability checker's result so far.
 #[derive(Debug)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// There is no response yet, or the checker cannot tell.
     Untested,
     /// All responses so far fit one sequential order. Holds their number.
@@ -49,7 +47,7 @@ pub enum Verdict {
     Broken { what: String, event: u64, request: Option<RequestId> },
 }
 
-pub struct Client {
+pub(crate) struct Client {
     pub name: String,
     /// Number of rows needed to draw its concurrent operations without overlap.
     pub rows: usize,
@@ -58,7 +56,7 @@ pub struct Client {
 
 /// An operation with its position in the drawing.
 #[derive(Debug)]
-pub struct Operation {
+pub(crate) struct Operation {
     pub found: TracedOperation,
     pub row: usize,
     pub asked: Time,
@@ -68,7 +66,7 @@ pub struct Operation {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     Paid,
     Read,
     Refused,
@@ -81,7 +79,7 @@ pub enum Kind {
 }
 
 /// Builds the view model for the visible time range.
-pub fn history(branches: &Branches, state: &UiState) -> History {
+pub(crate) fn history(branches: &Branches, state: &UiState) -> History {
     // This is usually the end of the run, so that events after a past moment are visible too.
     let simulation = source(branches);
     let axis = Axis::new(

@@ -2,10 +2,9 @@
 //! The *linearization point* is the moment at which an operation took effect: for a payment, the
 //! commit of its block.
 
-use crate::features::workspace::axis::Window;
-use crate::model::queries::refusals;
+use crate::model::workspace::axis::Window;
 use crate::model::workspace::requests::{OUTCOME_UNKNOWN, RequestStatus, refused};
-use raftbank_bank::bank::{Operation, RequestId, Verdict};
+use raftbank_bank::bank::{Operation, RequestId, Verdict, refusals};
 use raftbank_bank::base::{Index, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{Event as ClientEvent, Status};
@@ -21,7 +20,7 @@ const LOOK_AHEAD_EVENTS: usize = 3_000;
 
 /// A client operation. Fields are `None` if their events lie outside the scanned part of the trace.
 #[derive(Clone, Copy, Debug)]
-pub struct TracedOperation {
+pub(crate) struct TracedOperation {
     pub id: RequestId,
     operation: Option<Operation>,
     /// The time of submission.
@@ -80,7 +79,7 @@ impl TracedOperation {
     }
 
     /// Returns the log index that the response refers to.
-    pub fn height(&self) -> Option<Index> {
+    pub(crate) fn height(&self) -> Option<Index> {
         match self.answered?.1 {
             Verdict::Committed { height: index }
             | Verdict::Refused { height: index, .. }
@@ -91,7 +90,7 @@ impl TracedOperation {
 }
 
 /// Returns the operations in and near a window: one list per client, sorted by sequence number.
-pub fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<TracedOperation>> {
+pub(crate) fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<TracedOperation>> {
     let clients = simulation.world().clients().count();
     let mut search = Search { found: vec![Vec::new(); clients], commits: Vec::new() };
 

@@ -1,9 +1,9 @@
 //! Tests of the History view model: linearization points, and how violations are shown.
 
 use super::*;
-use crate::features::workspace::axis::View;
-use crate::features::workspace::axis::drawing::{Target, TimeView};
+use crate::features::workspace::axis::drawing::TimeView;
 use crate::features::workspace::testing::{Bank, act, advance, bank, from_scenario};
+use crate::model::workspace::axis::{Target, View};
 use expect_test::expect;
 
 /// Builds the view model for the whole run.

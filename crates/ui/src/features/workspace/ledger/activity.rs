@@ -7,7 +7,7 @@ use raftbank_sim::sim::World;
 use raftbank_view::{ClusterView, ServerView, Status};
 
 /// Describes a server's state in two or three words.
-pub fn role(world: &World, id: ServerId) -> String {
+pub(crate) fn role(world: &World, id: ServerId) -> String {
     let view = world.view();
     view.server(id).map(|server| activity(&view, server)).unwrap_or_default()
 }

@@ -6,10 +6,10 @@ use crate::features::workspace::Tab;
 use crate::features::workspace::component::heights;
 use crate::features::workspace::heights::{block_at, block_id};
 use crate::model::command::Command;
-use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
 use crate::platform::browser;
 use crate::widgets::Glyph;
+use crate::widgets::entry::term_tint;
 use crate::widgets::markup::SvgGroup;
 use crate::widgets::press::on;
 use raftbank_bank::base::Index;
@@ -30,7 +30,7 @@ const POINTERS: &str = concat!(
 );
 
 /// Renders the view. A click or an arrow key selects a block in one server's log.
-pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>) -> Html {
+pub(crate) fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>) -> Html {
     let onclick = on((ledger.clone(), send.clone()), move |(ledger, send), event: MouseEvent| {
         let cell = browser::closest_id(&event, "[role=gridcell]").and_then(|id| block_at(&id));
         if let Some((row, height)) = cell

@@ -13,15 +13,13 @@ mod payments;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use activity::role;
-pub use payments::draw_payments;
+pub(crate) use activity::role;
 
 use super::heights::{BlocksPane, IndexRange, block_id};
-use crate::model::queries::term_tint;
 use crate::model::selection::{Emphasis, Selection};
 use crate::model::standing::logs::Logs;
 use crate::text::markup::escaped;
-use crate::widgets::entry::{index_text, term_text};
+use crate::widgets::entry::{index_text, term_text, term_tint};
 use activity::activity;
 use layout::Layout;
 use members::{Configuration, Majorities};
@@ -75,7 +73,11 @@ const PROGRESS_WIDTH: u64 = 190;
 const CONFLICT_CLASS: &str = "ne";
 
 /// Builds the view model for the displayed moment.
-pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection>) -> Ledger {
+pub(crate) fn ledger(
+    branches: &Branches,
+    pane: BlocksPane,
+    selection: Option<Selection>,
+) -> Ledger {
     let message = selection.and_then(Selection::message);
     let checked = message.and_then(|message| prev_log_index(branches.shown(), message));
 
@@ -429,7 +431,7 @@ impl Ledger {
     }
 
     /// Returns the block to select after an arrow key, Home or End.
-    pub fn after_key(&self, key: &str) -> Option<Selection> {
+    pub(crate) fn after_key(&self, key: &str) -> Option<Selection> {
         let newest = self.heights.newest;
         // Without a selection, the keys start just after the newest block, in the first row.
         let (row, height) = self.selected.unwrap_or((0, newest + 1));

@@ -1,8 +1,8 @@
 //! The marks inside a Ledger block that show whether its payments are paid, pending or refused.
 
-use crate::model::queries::refusals;
 use crate::model::standing::logs::Logs;
 use crate::model::workspace::requests::refused;
+use raftbank_bank::bank::refusals;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_text::count;
 
@@ -66,7 +66,7 @@ pub(super) const REFUSED: (&str, &str) =
     ("refused-mark", "m0-4a4 4 0 1 0 0 8a4 4 0 1 0 0-8m-2.8 6.8 5.6-5.6");
 
 /// Draws a diamond per payment, or one diamond and the count if there are more than `max`.
-pub fn draw_payments(svg: &mut String, x: u64, y: u64, count: usize, max: usize) {
+pub(crate) fn draw_payments(svg: &mut String, x: u64, y: u64, count: usize, max: usize) {
     draw_marks(svg, PAID, (x, y), count, max);
 }
 

@@ -3,10 +3,10 @@
 use super::{Cell, InFlightMessage, Links, Matrix};
 use crate::features::diagram::component::legend::drawing;
 use crate::model::command::Command;
-use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
 use crate::platform::browser;
 use crate::widgets::Glyph;
+use crate::widgets::entry::term_tint;
 use crate::widgets::press::on;
 use raftbank_bank::channel::DropReason;
 use raftbank_sim::sim::Action;
@@ -14,12 +14,12 @@ use raftbank_sim::trace::MessageId;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub fn links_view(links: &Links, matrix: Html, send: &Callback<Command>) -> Html {
+pub(crate) fn links_view(links: &Links, matrix: Html, send: &Callback<Command>) -> Html {
     html! { <div class="links">{ matrix }{ messages(links, send) }</div> }
 }
 
 /// Renders the matrix. A click selects a link, and a second click cuts or restores it.
-pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
+pub(crate) fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
     let onclick = on((links.clone(), send.clone()), move |(links, send), event: MouseEvent| {
         let Some((row, column)) = clicked_cell(&event) else { return };
         let Some(cell) = links.cell(row, column) else { return };

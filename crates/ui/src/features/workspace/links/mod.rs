@@ -6,8 +6,9 @@ pub(crate) mod component;
 mod tests;
 
 use crate::features::diagram::symbols::{Sign, sign};
-use crate::model::queries::{client_ids, messages, most_advanced};
+use crate::model::queries::{client_ids, messages};
 use crate::model::selection::Selection;
+use crate::model::standing::most_advanced;
 use crate::text::link::{loss, ms};
 use raftbank_bank::base::{Endpoint, Span};
 use raftbank_bank::channel::DropReason;
@@ -24,7 +25,7 @@ const ENDPOINTS_MAX: usize = 9;
 const MESSAGES_MAX: usize = 8;
 
 /// View model of the Links view.
-pub struct Links {
+pub(crate) struct Links {
     pub matrix: Rc<Matrix>,
     pub messages: Vec<InFlightMessage>,
     /// Number of messages in flight that are not listed.
@@ -36,7 +37,7 @@ pub struct Links {
 }
 
 #[derive(Debug, PartialEq)]
-pub struct Matrix {
+pub(crate) struct Matrix {
     /// The endpoints, in the order of the rows (senders) and columns (receivers).
     pub ends: Vec<Endpoint>,
     /// The cells, with `None` where two endpoints have no link.
@@ -45,7 +46,7 @@ pub struct Matrix {
 
 /// One direction of a link.
 #[derive(Debug, PartialEq)]
-pub struct Cell {
+pub(crate) struct Cell {
     /// The reason why the link drops all messages, if it does.
     pub cut: Option<DropReason>,
     /// Delay range in milliseconds, such as `10–30`.
@@ -58,7 +59,7 @@ pub struct Cell {
 }
 
 /// An entry in the list of messages in flight.
-pub struct InFlightMessage {
+pub(crate) struct InFlightMessage {
     pub id: MessageId,
     pub sign: Sign,
     /// Whether the message refuses a request. It then has the symbol of a refusal.
@@ -73,7 +74,7 @@ pub struct InFlightMessage {
 }
 
 /// Builds the view model for the present moment of a world.
-pub fn links(world: &World, selection: Option<Selection>) -> Links {
+pub(crate) fn links(world: &World, selection: Option<Selection>) -> Links {
     let is_selected = |id: MessageId, flight: &Flight| match selection {
         Some(Selection::Message(selected)) => selected == id,
         Some(Selection::Link(one, other)) => (one, other) == (flight.from, flight.to),
@@ -161,12 +162,16 @@ impl Cell {
 }
 
 impl Matrix {
-    pub fn cell(&self, row: usize, column: usize) -> Option<&Cell> {
+    pub(crate) fn cell(&self, row: usize, column: usize) -> Option<&Cell> {
         self.rows.get(row)?.get(column)?.as_ref()
     }
 
     /// Returns the next cell that has a link, in the direction of an arrow key.
-    pub fn next(&self, (mut row, mut column): (usize, usize), key: &str) -> Option<(usize, usize)> {
+    pub(crate) fn next(
+        &self,
+        (mut row, mut column): (usize, usize),
+        key: &str,
+    ) -> Option<(usize, usize)> {
         loop {
             match key {
                 "ArrowUp" => row = row.checked_sub(1)?,

@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Renders the view around its `lines`, which the caller memoises.
-pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
+pub(crate) fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let query = &log.query;
     let command_for = |edit| Command::Workspace(WorkspaceCommand::Query(edit));
     let oninput =
@@ -63,7 +63,7 @@ fn before(log: &Log, older: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders the lines. Only the newest is a tab stop, and the arrow keys reach the others.
-pub fn lines(log: &Log) -> Html {
+pub(crate) fn lines(log: &Log) -> Html {
     let newest = log.lines.last().map(|line| line.event);
     let line = |line: &Line| {
         let class = classes!(

@@ -6,15 +6,14 @@ mod describe;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use crate::model::workspace::Query;
+use crate::model::workspace::Query;
 
-use crate::model::queries::refusals;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::requests::refused_requests;
 use crate::text::time::format_seconds;
 use crate::text::word_search::SearchTerms;
 use describe::describe;
-use raftbank_bank::bank::{Operation, RequestId};
+use raftbank_bank::bank::{Operation, RequestId, refusals};
 use raftbank_bank::base::{Endpoint, Hash, ServerId, Set};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client;
@@ -31,7 +30,7 @@ const PAGE_EVENTS_MAX: usize = 5_000;
 
 /// View model of the Log view.
 #[derive(Debug, Default, PartialEq)]
-pub struct Log {
+pub(crate) struct Log {
     /// Matching events, oldest first.
     pub lines: Vec<Line>,
     pub before: Before,
@@ -41,7 +40,7 @@ pub struct Log {
 
 /// Availability of events older than the first line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Before {
+pub(crate) enum Before {
     #[default]
     Nothing,
     /// Another page may hold more lines.
@@ -51,7 +50,7 @@ pub enum Before {
 }
 
 #[derive(Debug, PartialEq)]
-pub struct Line {
+pub(crate) struct Line {
     pub event: u64,
     /// Time in seconds, such as `2.310`.
     pub time: String,
@@ -69,7 +68,7 @@ pub struct Line {
 }
 
 /// Builds the list of the newest events that match the query.
-pub fn log(simulation: &Simulation, state: &UiState) -> Log {
+pub(crate) fn log(simulation: &Simulation, state: &UiState) -> Log {
     let (trace, query) = (simulation.trace(), &state.workspace.query);
     let wanted = SearchTerms::new(&query.text);
     let selection = state.selection;

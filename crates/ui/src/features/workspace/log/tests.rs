@@ -2,8 +2,8 @@
 
 use super::{Before, Log, PAGE_LINES, Query, log};
 use crate::features::workspace::testing::{Bank, act, advance, bank};
-use crate::model::queries::leader_id;
 use crate::model::selection::{Selection, UiState};
+use crate::model::standing::{Needs, leader_id};
 use expect_test::expect;
 use raftbank_bank::base::ServerId;
 
@@ -76,7 +76,7 @@ fn notable_events_are_listed_and_the_selection_is_highlighted() {
 #[test]
 fn search_filters_the_lines() {
     let bank = eventful_run();
-    let leader = leader_id(bank.shown().world()).expect("there is a leader");
+    let leader = leader_id(bank.shown().world(), Needs::Role).expect("there is a leader");
     let expected = format!("{leader} leads term");
     for text in ["became leader", &format!("{leader} leader"), "leader"] {
         let found = lines(&ask(&bank, text, false, None));

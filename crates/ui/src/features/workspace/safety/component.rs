@@ -9,7 +9,7 @@ use crate::widgets::press::press;
 use raftbank_text::{plural, thousands};
 use yew::prelude::*;
 
-pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
+pub(crate) fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
     let (holds, violated) = (safety.count(CheckResult::Holds), safety.count(CheckResult::Violated));
     let untested = match safety.count(CheckResult::Untested) {
         0 => None,

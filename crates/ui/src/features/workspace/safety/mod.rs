@@ -47,14 +47,14 @@ const GROUPS: [(&str, &[Property]); 3] = [
 
 /// View model of the Safety view.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Safety {
+pub(crate) struct Safety {
     pub groups: Vec<(&'static str, Vec<InvariantRow>)>,
     pub events: u64,
 }
 
 /// An invariant with its checker's result.
 #[derive(Clone, Debug, PartialEq)]
-pub struct InvariantRow {
+pub(crate) struct InvariantRow {
     pub property: Property,
     /// Number of times the checker had something to compare.
     pub checked: u64,
@@ -64,7 +64,7 @@ pub struct InvariantRow {
 
 /// The result of an invariant's checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CheckResult {
+pub(crate) enum CheckResult {
     Holds,
     Untested,
     Violated,
@@ -72,7 +72,7 @@ pub enum CheckResult {
 
 impl CheckResult {
     /// Returns the CSS class.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Holds => "holds",
             Self::Untested => "untested",
@@ -82,7 +82,7 @@ impl CheckResult {
 }
 
 impl Safety {
-    pub fn of(simulation: &Simulation, selection: Option<Selection>) -> Self {
+    pub(crate) fn of(simulation: &Simulation, selection: Option<Selection>) -> Self {
         let verdicts: Vec<_> = simulation.checkers().verdicts().collect();
         let row = |property: &Property| {
             let verdict = verdicts.iter().find(|verdict| verdict.property == *property)?;
@@ -106,7 +106,7 @@ impl Safety {
         }
     }
 
-    pub fn count(&self, result: CheckResult) -> usize {
+    pub(crate) fn count(&self, result: CheckResult) -> usize {
         self.groups.iter().flat_map(|(_, all)| all).filter(|row| row.result == result).count()
     }
 }

@@ -2,13 +2,12 @@
 
 use super::rows::{BOTTOM, Rows, TOP};
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};
-use crate::features::workspace::axis::Axis;
 use crate::features::workspace::axis::drawing::{
-    Align, Drawing, Label, Plot, Size, Target, TimeView,
+    Align, CROSS, DIAMOND, Drawing, Label, Plot, SQUARE, Size, TRIANGLE, TimeView,
 };
-use crate::features::workspace::axis::drawing::{CROSS, DIAMOND, SQUARE, TRIANGLE};
 use crate::features::workspace::axis::style::{Colour, Style};
 use crate::features::workspace::faults::FaultKind;
+use crate::model::workspace::axis::{Axis, Target};
 use crate::model::workspace::requests::refused;
 use crate::text::time::format_exact;
 

@@ -10,14 +10,13 @@ mod rows;
 mod tests;
 pub(crate) mod view_model;
 
-pub use super::faults::RoleSpan;
-pub use raftbank_sim::sim::history::Role;
+use super::faults::RoleSpan;
+use raftbank_sim::sim::history::Role;
 
-pub use crate::model::workspace::MessageKind as Kind;
+use crate::model::workspace::MessageKind as Kind;
 
-use crate::features::workspace::axis::Axis;
-use crate::features::workspace::axis::drawing::Target;
 use crate::features::workspace::faults::Faults;
+use crate::model::workspace::axis::{Axis, Target};
 use raftbank_bank::base::{Map, Span, Time};
 use std::fmt::Debug;
 use std::rc::Rc;

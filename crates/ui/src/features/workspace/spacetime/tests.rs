@@ -2,12 +2,11 @@
 
 use super::view_model::{diagram, selection_of};
 use super::*;
-use crate::features::workspace::axis::drawing::{Size, Target, TimeView};
-use crate::features::workspace::axis::source;
+use crate::features::workspace::axis::drawing::{Size, TimeView};
 use crate::features::workspace::axis::svg::svg;
-use crate::features::workspace::axis::{View, Window};
 use crate::features::workspace::testing::{Bank, act, advance, bank};
 use crate::model::selection::{Selection, UiState};
+use crate::model::workspace::axis::{Target, View, Window, source};
 use expect_test::expect;
 
 const SIZE: Size = Size { width: 960.0, height: 352.0 };

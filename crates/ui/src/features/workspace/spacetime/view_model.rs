@@ -1,13 +1,11 @@
 //! Builds the space-time diagram of a simulated run from its trace and history.
 
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message};
-use crate::features::workspace::axis::drawing::Target;
-use crate::features::workspace::axis::source;
-use crate::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::features::workspace::faults::{Faults, role_spans};
 use crate::features::workspace::history::operations::find;
 use crate::model::queries::messages::refusal;
 use crate::model::selection::{Selection, UiState};
+use crate::model::workspace::axis::{Axis, Target, TimeBounds, Window, source};
 use raftbank_bank::base::{Endpoint, Map, Span, Time};
 use raftbank_bank::client;
 use raftbank_bank::server::{Packet, PacketKind};
@@ -29,7 +27,7 @@ const SCAN_LEAD: Span = Span::ms(100);
 const LOOK_AHEAD_EVENTS: usize = 3_000;
 
 /// Builds the diagram for the visible time range.
-pub fn diagram(branches: &Branches, state: &UiState) -> Diagram {
+pub(crate) fn diagram(branches: &Branches, state: &UiState) -> Diagram {
     // This is usually the end of the run, so that events after a past moment are visible too.
     let simulation = source(branches);
     let axis = Axis::new(state.workspace.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
@@ -76,7 +74,7 @@ fn refusals(simulation: &Simulation, messages: &[Message]) -> Map<u64, &'static 
 }
 
 /// Returns the selection for a click on an event.
-pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
+pub(crate) fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
     let event = simulation.trace().get(EventId(event))?;
     match &event.kind {
         EventKind::Client(_, client::Event::Submitted { request, .. }) => {

@@ -3,11 +3,10 @@
 use super::browser::act;
 use super::guide::first_visit;
 use super::tab::{Tab, signed};
-use crate::features::attacks::Finding;
-use crate::features::attacks::SEQUENCE;
+use crate::features::attacks::{Finding, SEQUENCE};
 use crate::model::command::Command;
-use crate::model::queries::running;
 use crate::model::selection::Selection;
+use crate::model::standing::running;
 use raftbank_bank::base::{Rule, Rules, ServerId};
 use raftbank_bank::server::PacketKind;
 use raftbank_sim::sim::{Action, Config};

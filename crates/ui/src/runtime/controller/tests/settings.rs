@@ -2,12 +2,12 @@
 
 use super::browser::{Browser, act};
 use crate::features::settings::edits::Refusal;
-use crate::features::settings::form::Field;
 use crate::features::settings::form::Form;
 use crate::features::settings::view::{FormView, Pending, SettingsView};
 use crate::model::command::SettingsCommand::{
     Apply, Choose, Edit, EditSeed, FitTimeouts, UseDefaults,
 };
+use crate::model::command::settings::Field;
 use crate::model::command::{Command, SettingsCommand, Travel};
 use crate::model::selection::Panel;
 use crate::model::settings::Choice;

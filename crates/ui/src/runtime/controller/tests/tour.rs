@@ -5,7 +5,7 @@ use super::guide::is_ringed_on_a_phone;
 use crate::features::chain_strip::card::CardState;
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::labels::Topic;
-use crate::model::queries::{leader, running};
+use crate::model::standing::{Needs, leader, running};
 use crate::runtime::controller::Controller;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_raft::Role;
@@ -97,7 +97,7 @@ fn no_way_of_going_on_passes_a_stop_of_the_election() {
         let mut controller = at_timeout(0);
         let mut reports = vec![report(&mut controller)];
         for title in [VOTES, MAJORITY] {
-            assert!(leader(controller.simulation().world()).is_none());
+            assert!(leader(controller.simulation().world(), Needs::Role).is_none());
             presses.iter().for_each(|press| controller.send(press.clone()));
             controller.watch();
             assert_eq!(controller.step().title.text, title, "{presses:?}");
@@ -141,7 +141,7 @@ fn the_reported_votes_are_those_that_the_servers_hold() {
                 assert!(report(&mut controller).starts_with("Nobody had won term"));
             }
         }
-        let winner = leader(controller.simulation().world()).unwrap();
+        let winner = leader(controller.simulation().world(), Needs::Role).unwrap();
         let victory = format!("{} was elected for term {} ", winner.id(), winner.raft().term());
         assert!(report(&mut controller).starts_with(&victory));
         controller.send(Command::Lesson(LessonCommand::Again));
@@ -214,7 +214,7 @@ fn no_reply_says_stored_until_the_new_leader_has_mined_a_block() {
         let world = controller.simulation().world();
         let mut flights = world.in_flight().map(|(_, flight)| flight);
         if flights.any(|flight| Topic::of(world, flight) == Some(Topic::Stored)) {
-            let term = leader(world).unwrap().raft().term();
+            let term = leader(world, Needs::Role).unwrap().raft().term();
             assert!(running(world).filter(|server| server.tip().term() == term).count() > 1);
             return;
         }

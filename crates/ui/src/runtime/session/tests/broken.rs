@@ -5,11 +5,10 @@ use crate::features::chain_strip::Strip;
 use crate::features::clients::Account;
 use crate::features::sidebar::{Alarm, violation};
 use crate::model::command::{BanksCommand, Command};
-use crate::model::queries::{leader_id, running};
 use crate::model::selection::UiState;
+use crate::model::standing::{Needs, leader_id, running};
 use crate::platform::address::Display;
-use crate::runtime::session::SessionCommand;
-use crate::runtime::session::{Session, bank};
+use crate::runtime::session::{Session, SessionCommand, bank};
 use raftbank_bank::base::{Identity, Rule, Rules, ServerId};
 use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Config;
@@ -35,7 +34,7 @@ pub(super) fn signed_bank() -> (Site, Session, [ServerId; 3]) {
     let mut session = site.open();
     wait(&mut session);
     let mut servers: Vec<ServerId> = ServerId::first(3).collect();
-    servers.sort_by_key(|id| Some(*id) != leader_id(session.run.live_world()));
+    servers.sort_by_key(|id| Some(*id) != leader_id(session.run.live_world(), Needs::Role));
     (site, session, servers.try_into().unwrap())
 }
 

@@ -1,12 +1,12 @@
 //! Lists a server's state under the names of Figure 2 of the Raft paper.
 
 use crate::features::inspector::paper::{Field, Fields, InPaper};
-use crate::model::standing::logs::Log;
 use crate::widgets::entry::EntryState;
 use raftbank_bank::base::{Index, MAX_SERVERS, ServerId, Term};
 use raftbank_bank::disk::layout::ServerKey;
 use raftbank_bank::server::Server;
 use raftbank_raft::{Progress, Role};
+use raftbank_sim::sim::view::Log;
 use raftbank_sim::sim::{Node, World};
 use raftbank_sim::trace::DiskRecord;
 

@@ -8,7 +8,7 @@ use crate::features::attacks::{Extent, Outcome, Row};
 use crate::features::narrator::Narration;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::model::queries::actions::remedy;
-use crate::model::queries::members;
+use crate::model::standing::members;
 use crate::model::standing::repair::REPAIR;
 use crate::model::tamper::TamperCommand;
 use crate::runtime::controller::Sidebar;

@@ -191,7 +191,6 @@ fn grade(lessons: Vec<LessonWork>) -> Result<Marks, String> {
         let text = match &work.lesson {
             LessonSource::Course(name) => library::find(name).unwrap().text(),
             LessonSource::Text(text) => text,
-            other => return Err(format!("{other:?} is unknown")),
         };
         let lesson = prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap();
         let marks = AnswerKey::of(&lesson).marks(&work.questions, &work.answers).unwrap();

@@ -5,14 +5,14 @@ use super::super::tab::Tab;
 use super::visitor::Move::{self, *};
 use crate::features::attacks::Kind;
 use crate::features::hand_in::workbook::Record;
-use crate::features::settings::form::Field;
+use crate::model::command::settings::Field;
 use crate::model::command::{
     BanksCommand, Command, CompareCommand, LessonCommand, SearchCommand, SettingsCommand, Travel,
 };
 use crate::model::hand_in::HandInCommand;
 use crate::model::queries::actions::remedy;
-use crate::model::queries::leader_id;
 use crate::model::selection::Panel;
+use crate::model::standing::{Needs, leader_id};
 use crate::model::tamper::{TamperCommand, Tampering};
 use crate::runtime::controller::{OpenPanel, Sidebar};
 use raftbank_bank::base::{Index, ServerId, Time};
@@ -218,6 +218,7 @@ fn press_block(tab: &Tab) -> Option<Command> {
 /// Returns a server that does not lead, and preferably one that is down.
 fn follower(tab: &Tab) -> Option<ServerId> {
     let world = tab.world();
-    let others = world.nodes().map(|(id, _)| id).filter(|id| Some(*id) != leader_id(world));
+    let others =
+        world.nodes().map(|(id, _)| id).filter(|id| Some(*id) != leader_id(world, Needs::Role));
     others.max_by_key(|id| remedy(world, *id).is_some())
 }
