@@ -2,8 +2,9 @@
 
 use crate::error::{Result, cannot};
 use sha2::{Digest, Sha256};
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
+use walkdir::WalkDir;
 
 pub(crate) fn read(file: &Path) -> Result<Vec<u8>> {
     fs::read(file).map_err(cannot("read", file))
@@ -19,7 +20,7 @@ pub(crate) fn write(file: &Path, content: &[u8]) -> Result<()> {
 
 /// Returns the SHA-256 digest of a file's content, in hexadecimal digits.
 pub(crate) fn digest(content: &[u8]) -> String {
-    Sha256::digest(content).iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(Sha256::digest(content))
 }
 
 /// Copies a file with its permissions, and creates the folders above the copy.
@@ -74,15 +75,10 @@ pub(crate) fn absolute(path: &Path) -> Result<PathBuf> {
 
 /// Returns the files in a folder and in all folders below it, sorted by path.
 pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(cannot("read", folder))? {
-        let path = entry.map_err(cannot("read", folder))?.path();
-        if path.is_dir() {
-            files.extend(files_in(&path)?);
-        } else {
-            files.push(path);
-        }
-    }
-    files.sort();
-    Ok(files)
+    let entries = WalkDir::new(folder).follow_links(true).sort_by_file_name().into_iter();
+    let files = entries.filter(|entry| !entry.as_ref().is_ok_and(|entry| entry.path().is_dir()));
+    files
+        .map(|file| Ok(file?.into_path()))
+        .collect::<io::Result<_>>()
+        .map_err(cannot("read", folder))
 }

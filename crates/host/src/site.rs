@@ -65,8 +65,7 @@ struct Content {
 impl Content {
     fn new(bytes: impl Into<Bytes>) -> Self {
         let bytes = bytes.into();
-        let hash: String =
-            Sha256::digest(&bytes)[..16].iter().map(|byte| format!("{byte:02x}")).collect();
+        let hash = hex::encode(&Sha256::digest(&bytes)[..16]);
         Self { bytes, etag: format!("\"{hash}\"") }
     }
 }

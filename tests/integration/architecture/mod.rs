@@ -49,6 +49,22 @@ fn nobody_compiles_what_they_did_not_come_for() {
 }
 
 #[test]
+fn nothing_in_crates_depends_on_a_tool() {
+    let manifests = |folder: &str| {
+        let packages = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)).unwrap();
+        packages
+            .filter_map(|entry| fs::read_to_string(entry.unwrap().path().join("Cargo.toml")).ok())
+    };
+    let tools: Vec<_> =
+        manifests("tools").map(|text| text.split('"').nth(1).unwrap().to_owned()).collect();
+    assert!(tools.contains(&"raftbank-logs".to_owned()), "{tools:?}");
+    for manifest in manifests("crates") {
+        let is_used = |tool: &&String| manifest.lines().any(|line| line.starts_with(tool.as_str()));
+        assert_eq!(tools.iter().find(is_used), None, "{manifest}");
+    }
+}
+
+#[test]
 fn the_page_keeps_its_layers() {
     check("crates/ui/src", Part::Page);
     check("tools/pages/src", Part::Tools);

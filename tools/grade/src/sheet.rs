@@ -280,7 +280,8 @@ fn lesson_columns(rows: &[Row]) -> Vec<Column> {
     columns
 }
 
-/// Writes a line of CSV, in which everything but a number is quoted.
+/// Writes a line of CSV, in which everything but a number is quoted. `csv::Writer` has one style of
+/// quoting for all cells, which would leave `0012345` bare or quote the marks.
 fn csv_line<'a>(cells: impl Iterator<Item = &'a String>) -> String {
     let fields = cells.map(|cell| {
         let cell = without_formula(cell);

@@ -5,8 +5,12 @@ use raftbank_ui::platform::browser;
 use wasm_bindgen::JsValue;
 use web_sys::CssStyleSheet;
 
-/// See `build.rs`.
-const STYLES: &str = include_str!(concat!(env!("OUT_DIR"), "/tools.css"));
+const STYLES: &str = concat!(
+    include_str!("../../../www/css/log-viewer.css"),
+    include_str!("../../../www/css/lab.css"),
+    include_str!("../../../www/css/change.css"),
+    include_str!("../../../www/css/grade.css"),
+);
 
 /// Adds the styles to the document. The page's Content-Security-Policy would refuse a new `style`
 /// element.

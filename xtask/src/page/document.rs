@@ -1,7 +1,6 @@
 //! Assembles the published `index.html`: inlines styles and scripts, and links the WebAssembly
 //! module.
 
-use super::minify::minify;
 use super::policy::{integrity, with_policy};
 use crate::error::{Result, TaskError};
 use crate::files::digest;
@@ -85,11 +84,9 @@ pub(super) fn assemble(
                 if styles.is_empty() {
                     html.push_str(STYLES);
                 }
-                styles += &minify(&read(href()?)?);
+                styles += &read(href()?)?;
             }
-            (Some("inline"), Some("js")) => {
-                html += &format!("<script>{}</script>", without_comments(&read(href()?)?))
-            }
+            (Some("inline"), Some("js")) => html += &format!("<script>{}</script>", read(href()?)?),
             (Some("inline"), Some("svg")) => html.push_str(read(href()?)?.trim_end()),
             (Some("rust"), _) => html.push_str(&code.tags()),
             _ => return Err(TaskError::Directive(tag.to_owned())),
@@ -100,16 +97,6 @@ pub(super) fn assemble(
     let html = html.replace(STYLES, &format!("<style>{styles}</style>"));
     // Browsers normalise line endings before they hash a script.
     Ok(Page { html: with_policy(&html.replace("\r\n", "\n")), copies })
-}
-
-/// Drops the lines of a script that hold only a comment, which every first visit would load.
-/// No string in `www` spans lines, so such a line cannot be part of one.
-pub(super) fn without_comments(source: &str) -> String {
-    let is_comment = |line: &str| {
-        let after_block = line.strip_prefix("/*").and_then(|rest| rest.split_once("*/"));
-        line.starts_with("//") || after_block.is_some_and(|(_, after)| after.is_empty())
-    };
-    source.split_inclusive('\n').filter(|line| !is_comment(line.trim())).collect()
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
@@ -136,16 +123,10 @@ mod tests {
             </head><body><link data-trunk rel="inline" type="svg" href="c"></body>"#;
         let page = assembled(source).expect("it is well formed");
         assert_eq!(page.copies, ["www/icons/icon.svg"]);
-        assert!(page.html.contains("<style>.a{}.b{}</style>"), "{}", page.html);
+        assert!(page.html.contains("<style>.a { }.b { }</style>"), "{}", page.html);
         assert!(page.html.contains("import(\"./page-4bf5122f344554c5.js\")"), "{}", page.html);
         assert!(page.html.contains("<body>.c { }</body>"), "{}", page.html);
         assert!(!page.html.contains("data-"), "{}", page.html);
-    }
-
-    #[test]
-    fn only_whole_lines_of_comment_are_dropped() {
-        let code = "a(); // b\n/* c */ d(); /* e */\n/* f\n g */\n";
-        assert_eq!(without_comments(&format!("  // h\n{code}  /** i */\r\n")), code);
     }
 
     #[test]

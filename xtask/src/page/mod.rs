@@ -8,16 +8,15 @@ mod document;
 pub(crate) mod lessons;
 pub(crate) mod link_preview;
 mod manual;
-mod minify;
 pub(crate) mod module;
 mod policy;
 pub(crate) mod side_tools;
 
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError, cannot};
-use crate::files::{read, read_text, remove, write};
+use crate::files::{copy, read, read_text, remove, write};
 use crate::tools::{Need, provide};
-use document::{Code, File, assemble, without_comments};
+use document::{Code, File, assemble};
 use module::{Bound, Module, PAGE, SIDE_TOOLS, compile};
 use std::fs;
 use std::path::Path;
@@ -132,10 +131,7 @@ fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, new: &Path) -> Re
     let is_worker = |path: &&String| on_demand.iter().any(|(name, _)| path.ends_with(name));
     for name in page.copies.iter().filter(|path| !is_worker(path)) {
         let from = build_env.root.join(name);
-        let is_script = name.ends_with(".js");
-        let content =
-            if is_script { without_comments(&read_text(&from)?).into() } else { read(&from)? };
-        write(&new.join(from.file_name().unwrap_or_default()), &content)?;
+        copy(&from, &new.join(from.file_name().unwrap_or_default()))?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {
         write(&new.join(&file.name), &file.content)?;

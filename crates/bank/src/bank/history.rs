@@ -17,7 +17,7 @@ use crate::base::{AccountId, MAX_CLIENTS};
 use raftbank_input as input;
 use std::fmt;
 
-pub use crate::legacy::payment_list::{PaymentList, is_list, read};
+use crate::legacy::payment_list::read;
 
 /// Maximum number of lines in a history file.
 pub const MAX_LINES: usize = 100_000;
@@ -104,7 +104,7 @@ pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
     if text.lines().nth(MAX_LINES).is_some() {
         return Err(HistoryError::TooManyLines);
     }
-    read(&text, MAX_LINES).map(|list| list.payments)
+    read(&text, MAX_LINES)
 }
 
 /// Formats payments as the plain lines that a bank stores.

@@ -191,7 +191,6 @@ proptest::proptest! {
             text += &format!("{before}{}{between}{}{between}{amount}{after}", spell(from), spell(to));
             expected.push(format!("{from} {to} {amount}"));
         }
-        proptest::prop_assert!(is_list(&text));
         proptest::prop_assert_eq!(written(&text), expected);
     }
 

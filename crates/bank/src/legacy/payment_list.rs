@@ -8,16 +8,8 @@ use crate::bank::history::{HistoryError, Payment, Problem};
 use crate::bank::parse_amount;
 use crate::base::{AccountId, MAX_CLIENTS, quote};
 
-/// The payments of a list.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PaymentList {
-    pub payments: Vec<Payment>,
-    /// Whether the list numbers its first account 0.
-    pub counts_from_zero: bool,
-}
-
 /// Reads the first `count` payments of a text whose line endings are normalized.
-pub fn read(text: &str, count: usize) -> Result<PaymentList, HistoryError> {
+pub(crate) fn read(text: &str, count: usize) -> Result<Vec<Payment>, HistoryError> {
     let table = Table::of(text);
     let counts_from_zero = table.rows().take(count).any(|row| {
         table
@@ -31,12 +23,7 @@ pub fn read(text: &str, count: usize) -> Result<PaymentList, HistoryError> {
             problem,
         })
     });
-    Ok(PaymentList { payments: payments.collect::<Result<_, _>>()?, counts_from_zero })
-}
-
-/// Whether a text appears to be a list of payments. It may still have wrong lines.
-pub fn is_list(text: &str) -> bool {
-    Table::of(text).resembles_payments()
+    payments.collect()
 }
 
 fn payment(table: &Table, row: &Row, counts_from_zero: bool) -> Result<Payment, Problem> {

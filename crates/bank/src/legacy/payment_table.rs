@@ -67,10 +67,6 @@ impl<'a> Table<'a> {
         }
         Some(sorted)
     }
-
-    pub(super) fn resembles_payments(&self) -> bool {
-        self.order.is_some() || self.rows().take(FIRST_ROWS).any(|row| row.resembles_payment())
-    }
 }
 
 impl Row<'_> {

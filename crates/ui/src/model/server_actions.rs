@@ -4,12 +4,12 @@
 use super::queries::actions::remedy;
 use super::queries::can_talk;
 use super::queries::isolation::rejoin;
-use super::queries::membership::with_member;
 use super::queries::regroup::{Destination, move_server};
 use super::standing::repair::needs_repair;
 use crate::model::command::Command;
 use crate::model::standing::{Needs, leader};
 use raftbank_bank::base::{ServerId, Span};
+use raftbank_bank::disk::order::Seat;
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, World};
@@ -239,14 +239,14 @@ fn membership(world: &World, id: ServerId) -> [Option<(Verb, Action)>; 2] {
     let members = leader.raft().membership();
 
     // Each change has its label, whether the server is then a voter, and whether it is a learner.
-    let out = ("Remove from cluster", false, false);
+    let out = ("Remove from cluster", Seat::Outsider);
     let changes = match (members.contains(id), members.is_voter(id)) {
-        (false, _) => [("Add to cluster", true, false), ("Add as learner", false, true)],
-        (true, true) => [out, ("Make non-voting", false, true)],
-        (true, false) => [out, ("Promote to voter", true, false)],
+        (false, _) => [("Add to cluster", Seat::Voter), ("Add as learner", Seat::Learner)],
+        (true, true) => [out, ("Make non-voting", Seat::Learner)],
+        (true, false) => [out, ("Promote to voter", Seat::Voter)],
     };
-    changes.map(|(words, votes, learns)| {
-        let membership = with_member(members, id, votes, learns)?;
+    changes.map(|(words, seat)| {
+        let membership = seat.given_to(id, members)?;
         Some((Verb::Membership(words), Action::Members { membership }))
     })
 }

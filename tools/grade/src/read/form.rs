@@ -6,7 +6,6 @@
 use super::links::{self, Located};
 use super::{Found, Reading, is_html, not_a_link, passed_over};
 use crate::row::one_line;
-use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::collections::BTreeSet;
 
 /// The separators, from the one that is rarest in a cell's text.
@@ -58,35 +57,18 @@ pub(super) fn read(text: &str, whole_links: usize) -> Option<Reading> {
 
 /// Splits a text into records, and leaves out the blank ones.
 fn records(text: &str, separator: u8) -> Vec<Record> {
-    let mut reader = ReaderBuilder::new().delimiter(separator).build();
-    let mut input = text.as_bytes();
-    let mut buffer = vec![0; input.len() + 1];
-    let mut filled = 0;
-    let mut records = Vec::new();
-    let mut record = Record { line: 1, cells: Vec::new() };
-    loop {
-        // The reader skips blank lines before a record.
-        if record.cells.is_empty() && filled == 0 {
-            let blank_lines = input.iter().take_while(|byte| **byte == b'\n').count();
-            record.line = reader.line() as usize + blank_lines;
-        }
-        let (result, read, written) = reader.read_field(input, &mut buffer[filled..]);
-        input = &input[read..];
-        filled += written;
-        match result {
-            ReadFieldResult::InputEmpty => {}
-            ReadFieldResult::End | ReadFieldResult::OutputFull => return records,
-            ReadFieldResult::Field { record_end } => {
-                let text = String::from_utf8_lossy(&buffer[..std::mem::take(&mut filled)]);
-                record.cells.push(Cell { links: links::find_in(&text), text: text.into_owned() });
-                if record_end {
-                    let cells = std::mem::take(&mut record.cells);
-                    let finished = Record { line: record.line, cells };
-                    records.extend((finished.filled_cells() > 0).then_some(finished));
-                }
-            }
-        }
-    }
+    let mut builder = csv::ReaderBuilder::new();
+    builder.delimiter(separator).has_headers(false).flexible(true);
+    let records = builder.from_reader(text.as_bytes()).into_records().map(|record| {
+        let record = record.expect("the text is in memory, and is UTF-8");
+        // A record's position is before the blank lines above it.
+        let start = record.position().expect("the record was read");
+        let rest = text.as_bytes()[start.byte() as usize..].iter();
+        let line = start.line() as usize + rest.take_while(|byte| **byte == b'\n').count();
+        let cell = |text: &str| Cell { links: links::find_in(text), text: text.to_owned() };
+        Record { line, cells: record.iter().map(cell).collect() }
+    });
+    records.filter(|record| record.filled_cells() > 0).collect()
 }
 
 fn is_table(records: &[Record], whole_links: usize) -> bool {

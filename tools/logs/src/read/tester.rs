@@ -211,7 +211,7 @@ fn course(text: &str, has_time: bool) -> Option<TestMarker> {
         // In most labs, `server.go` is the student's.
         Some(("server", _)) => return fatal(text),
         // `t.Logf` has the same prefix, and its lines name a server where the tester's do not.
-        Some((_, message)) => is_complaint(message) || !has_time && !is_debug_output(message),
+        Some((_, message)) => is_complaint(message) || (!has_time && !is_debug_output(message)),
         None => return fatal(text),
     };
     is_reason.then_some(TestMarker::Reason)
@@ -260,11 +260,11 @@ fn is_debug_output(message: &str) -> bool {
     let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let is_number = |word: &str| word.parse::<u64>().is_ok();
     let is_named = names::number(&format!("{first}{second}")).is_some() && is_number(second);
-    let is_complaint = ["failed", "wrong", "expected", "committed but", "should"];
-    message.starts_with(['[', '{', '<'])
-        || is_number(first) && first.len() >= 4
-        || (is_named || !is_number(first) && names::number(first).is_some())
-            && !is_complaint.iter().any(|word| message.contains(word))
+    let is_counter = is_number(first) && first.len() >= 4;
+    let is_server = is_named || (!is_number(first) && names::number(first).is_some());
+    let complaints = ["failed", "wrong", "expected", "committed but", "should"];
+    let complains = || complaints.iter().any(|word| message.contains(word));
+    message.starts_with(['[', '{', '<']) || is_counter || (is_server && !complains())
 }
 
 #[cfg(test)]

@@ -5,13 +5,14 @@ use super::{Alarm, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion,
 use crate::model::command::Command;
 use crate::model::queries::copies;
 use crate::model::queries::lies::{find, payments};
-use crate::model::queries::membership::{remove_member, with_member};
+use crate::model::queries::membership::remove_member;
 use crate::model::standing::{Needs, can_extend, leader};
 use crate::text::prose::{block as block_name, short_time};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_bank::audit::{Conviction, Lie};
 use raftbank_bank::base::{Endpoint, ServerId};
+use raftbank_bank::disk::order::Seat;
 use raftbank_bank::sign::{BlockId, Signature, Text};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventId;
@@ -56,7 +57,7 @@ pub(crate) fn alarm(simulation: &Simulation, proved: EventId, found: &Conviction
 fn can_go_on_without(world: &World, liar: ServerId) -> bool {
     let Some(leader) = leader(world, Needs::CanCommit) else { return false };
     let old = leader.raft().membership();
-    let new = with_member(old, liar, false, false);
+    let new = Seat::Outsider.given_to(liar, old);
     let others_are_honest = world.nodes().all(|(id, node)| id == liar || node.tricks().is_empty());
     others_are_honest && new.is_some_and(|new| can_extend(world, &world.view(), leader, &new))
 }

@@ -2,6 +2,7 @@
 
 use crate::model::standing::{Needs, leader};
 use raftbank_bank::base::{Membership, ServerId, Set};
+use raftbank_bank::disk::order::Seat;
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, World};
 use raftbank_text::plural;
@@ -11,23 +12,8 @@ use raftbank_why::server_state::MemberKind;
 /// Returns the action that removes a server from the cluster, if it is a member and others remain.
 pub(crate) fn remove_member(world: &World, id: ServerId) -> Option<Action> {
     let members = leader(world, Needs::Role)?.raft().membership();
-    let action = Action::Members { membership: with_member(members, id, false, false)? };
+    let action = Action::Members { membership: Seat::Outsider.given_to(id, members)? };
     (members.contains(id) && world.check(&action).is_ok()).then_some(action)
-}
-
-/// Returns the membership with this server as a voter, as a learner, or removed. Returns `None` if
-/// no voter would remain.
-pub(crate) fn with_member(
-    members: &Membership,
-    id: ServerId,
-    votes: bool,
-    learns: bool,
-) -> Option<Membership> {
-    let with = |of: &Set<ServerId>, is_in: bool| {
-        let others = of.iter().copied().filter(|other| *other != id);
-        others.chain(is_in.then_some(id)).collect()
-    };
-    Membership::new(with(members.voters(), votes), with(members.learners(), learns)).ok()
 }
 
 /// Returns the membership that a server is shown with: that of the leader that it follows, or else
