@@ -23,7 +23,7 @@
 //!
 //! # Caveats
 //!
-//! `sim` and `engine` have queries of their own, such as `is_settled`. Stored runs and scenarios
+//! `sim` and `scenario` have queries of their own, such as `is_settled`. Stored runs and scenarios
 //! depend on those, so they stay as they are, and the page does not use them for its sentences.
 
 mod awaited;
