@@ -118,7 +118,7 @@ pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Deli
     } else {
         DeliveryOutcome::InFlight
     };
-    Some(Delivery { envelope: envelope, is_forecast: false, outcome })
+    Some(Delivery { envelope, is_forecast: false, outcome })
 }
 
 fn is_paused(world: &World, receiver: Endpoint) -> bool {

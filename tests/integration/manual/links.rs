@@ -11,7 +11,8 @@ fn every_link_between_pages_leads_to_a_file_and_a_heading() {
     let crates = ["crates", "tools"].map(|folder| fs::read_dir(root.join(folder)).unwrap());
     let crates = crates.into_iter().flatten();
     let readmes = crates.map(|entry| entry.unwrap().path().join("README.md"));
-    let others = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "crates/README.md", "tools/README.md"];
+    let others =
+        ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "crates/README.md", "tools/README.md"];
     let docs = docs.filter(|path| path.extension().is_some_and(|ending| ending == "md"));
     let pages = docs.chain(readmes.filter(|path| path.is_file()));
     let pages = pages.chain(others.map(|name| root.join(name)));

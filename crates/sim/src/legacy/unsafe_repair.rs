@@ -82,7 +82,7 @@ impl World {
             let seat = members.is_voter(id).then_some(Seat::Voter).or(order.rejoin);
             let noted = Order { rejoin: seat.or(Some(Seat::Learner)), ..order };
             let note =
-                (noted != order).then(|| Action::RepairStep { server: id, order: Some(noted) });
+                (noted != order).then_some(Action::RepairStep { server: id, order: Some(noted) });
             return note.into_iter().chain(with_seat(members, id, Seat::Outsider)).collect();
         }
         let step = self.reset_step(id, leader);

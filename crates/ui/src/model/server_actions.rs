@@ -132,7 +132,7 @@ type Candidate = (Verb, Vec<Action>);
 fn candidates(world: &World, view: &ClusterView, server: ServerId) -> Vec<Candidate> {
     let Some(node) = world.node(server) else { return Vec::new() };
     let power = [
-        needs_repair(world, server).then(|| (Verb::Repair, Action::Repair { server })),
+        needs_repair(world, server).then_some((Verb::Repair, Action::Repair { server })),
         Some(match node.server() {
             Some(_) => (Verb::Crash, Action::Crash { server }),
             None => (Verb::Restart, Action::Restart { server }),

@@ -72,7 +72,7 @@ pub(crate) struct Group {
 }
 
 const fn row(keys: &'static [&'static str], shortcut: Shortcut, about: &'static str) -> KeyBinding {
-    KeyBinding { keys, shortcut: shortcut, about }
+    KeyBinding { keys, shortcut, about }
 }
 
 pub(crate) const GROUPS: [Group; 4] = [

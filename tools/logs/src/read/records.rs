@@ -344,7 +344,7 @@ impl Records {
                 }
             }
             let server = speaker.unwrap_or(Server(0));
-            self.events.push(Event { at_us: 0, line: number, server, kind: kind });
+            self.events.push(Event { at_us: 0, line: number, server, kind });
             let follows_gap = false;
             let is_failure = matches!(detail, Some(Detail::Unreachable { .. }));
             let failure = if is_failure { Failure::of(line) } else { None };

@@ -152,7 +152,7 @@ impl LoadedLog {
                 role_span(&stretches[position], to)
             };
             let role_spans = (first.saturating_sub(1)..last).filter_map(span_at).collect();
-            Lane { name: self.label(server).to_owned(), role_spans: role_spans, ..Lane::default() }
+            Lane { name: self.label(server).to_owned(), role_spans, ..Lane::default() }
         });
         lanes.collect()
     }

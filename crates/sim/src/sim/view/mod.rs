@@ -22,11 +22,12 @@ impl World {
     /// Returns a view of the servers and links. It is cheap, because it omits log entries, disks
     /// and messages.
     pub fn view(&self) -> ClusterView {
-        let mut view = ClusterView::default();
-        view.servers = self.nodes().map(|(id, node)| server(id, node)).collect();
-        view.founders = Some(self.setup().membership.clone());
-        view.faulty_links = Some(self.faulty_links());
-        view
+        ClusterView {
+            servers: self.nodes().map(|(id, node)| server(id, node)).collect(),
+            founders: Some(self.setup().membership.clone()),
+            faulty_links: Some(self.faulty_links()),
+            ..ClusterView::default()
+        }
     }
 
     fn faulty_links(&self) -> Map<(ServerId, ServerId), LinkFault> {

@@ -287,7 +287,7 @@ impl ActionButton {
     /// Creates a button for commands of the page. `act` creates one for actions on the simulation.
     fn show(label: impl Into<String>, commands: Vec<Command>) -> Self {
         let label = label.into();
-        Self { name: label.clone(), label, key: None, commands: commands, is_best: false }
+        Self { name: label.clone(), label, key: None, commands, is_best: false }
     }
 
     fn named(self, name: impl Into<String>) -> Self {

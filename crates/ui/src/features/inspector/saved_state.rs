@@ -115,8 +115,7 @@ mod tests {
     #[test]
     fn the_inspector_lists_the_newest_transactions_as_they_are_stored() {
         let (bank, server) = bank();
-        let mut state = UiState::default();
-        state.selection = Some(Selection::Server(server));
+        let state = UiState { selection: Some(Selection::Server(server)), ..UiState::default() };
         let disk = disk(bank.world(), server);
         let edited = |key: &str| {
             let (_, text) = disk.iter().find(|(its, _)| its == key)?;

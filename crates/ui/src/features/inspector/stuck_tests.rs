@@ -126,9 +126,10 @@ fn a_block_that_may_still_win_gets_a_conditional_prediction() {
                 if leader.block_at(index).is_none_or(|theirs| theirs == server.tip()) {
                     continue;
                 }
-                let mut watch = crate::model::selection::UiState::default();
-                watch.selection =
-                    Some(crate::model::selection::Selection::Block(server.id(), index));
+                let watch = crate::model::selection::UiState {
+                    selection: Some(crate::model::selection::Selection::Block(server.id(), index)),
+                    ..crate::model::selection::UiState::default()
+                };
                 let inspector =
                     super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");
                 let may = inspector.explanation.contains(" may drop");

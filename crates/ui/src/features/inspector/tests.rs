@@ -267,8 +267,10 @@ fn a_cut_link_across_a_partition_still_offers_to_heal() {
     for cuts in ["run 1ms", "cut S1 -> S2", "cut S1 -> S2; cut S2 -> S1"] {
         let bank =
             crate::testing::play(&format!("cluster servers=3; partition S1 | S2 S3; {cuts}"));
-        let mut state = UiState::default();
-        state.selection = Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap()));
+        let state = UiState {
+            selection: Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap())),
+            ..UiState::default()
+        };
         let inspector = Inspector::of(bank.shown(), &state, &|_| None).unwrap();
         let best = inspector.actions.iter().find(|button| button.is_best).unwrap();
         assert_eq!(best.commands, [Command::Act(Action::Heal)], "{cuts}");

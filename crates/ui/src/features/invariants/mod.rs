@@ -54,8 +54,7 @@ impl Page {
     }
 
     fn in_lesson(bank: &Branches, emphasis: &Emphasis, context: PageContext) -> Self {
-        let mut state = UiState::default();
-        state.pane = Pane::new(928, 424);
+        let mut state = UiState { pane: Pane::new(928, 424), ..UiState::default() };
         state.strip.room = (928, 596);
         let diagram =
             ClusterDiagram::on_page(bank.shown(), &state.diagram(), emphasis, context, None);

@@ -37,8 +37,7 @@ pub(crate) fn with_old_record(actions: &[&str]) -> Simulation {
 fn descriptions(simulation: &Simulation) -> [String; 5] {
     let id = RequestId { client: alice(), seq: 1 };
     let world = simulation.world();
-    let mut state = UiState::default();
-    state.selection = Some(Selection::Request(id));
+    let state = UiState { selection: Some(Selection::Request(id)), ..UiState::default() };
     let tracker = Tracker::of(simulation, id).expect("Alice remembers it");
     [
         raftbank_why::answer(world, simulation.trace(), &Question::Request(id)).to_string(),

@@ -151,7 +151,7 @@ fn summary(player: &LessonPlayer) -> SummaryPage {
     let place = player.lesson().and_then(onward::place).unwrap_or_default();
     // A page has one main button.
     let style = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
-    let next = next_lesson_button(player).map(|button| FooterButton { style: style, ..button });
+    let next = next_lesson_button(player).map(|button| FooterButton { style, ..button });
     SummaryPage {
         rule,
         offer,

@@ -213,7 +213,7 @@ pub(crate) struct Footer {
 
 impl Footer {
     pub(super) fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
-        Self { text: text.into(), buttons: buttons, ..Self::default() }
+        Self { text: text.into(), buttons, ..Self::default() }
     }
 
     /// Whether it has neither a remark nor a button, and so is not shown.
@@ -231,7 +231,7 @@ pub(crate) struct FooterButton {
 
 impl FooterButton {
     pub(super) fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
-        Self { name: name.into(), style: style, command }
+        Self { name: name.into(), style, command }
     }
 }
 

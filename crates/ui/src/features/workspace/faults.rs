@@ -187,7 +187,7 @@ impl Faults {
         let periods = run.leader_spans().iter().filter_map(|period| {
             let (from, to) = seen(&period.span)?;
             let span = RoleSpan { role: Role::Leader, term: period.term.0, from, to };
-            Some(LeaderSpan { leader: period.leader.to_string(), span: span })
+            Some(LeaderSpan { leader: period.leader.to_string(), span })
         });
 
         // The history lists the network's faults. A server's faults are among its roles.

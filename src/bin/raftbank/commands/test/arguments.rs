@@ -138,8 +138,7 @@ impl Arguments {
 
     /// Returns the settings from which each seed makes its plan.
     pub(super) fn settings(&self) -> Result<Settings, Error> {
-        let mut settings = Settings::default();
-        settings.faults = match (&self.faults, &self.nemesis) {
+        let faults = match (&self.faults, &self.nemesis) {
             (Some(Faults(faults)), _) => faults.clone(),
             (None, Some(_)) => vec![FaultKind::Partition],
             // Crashes are added later, if the node turns out to save its state.
@@ -147,6 +146,7 @@ impl Arguments {
                 FaultKind::ALL.iter().copied().filter(|kind| *kind != FaultKind::Crash).collect()
             }
         };
+        let mut settings = Settings { faults, ..Settings::default() };
         if !self.lockstep && settings.faults.contains(&FaultKind::Crash) {
             return Err(Error::CrashInRealTime);
         }

@@ -258,7 +258,7 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
         let commands = vec![Command::Rules(world.config().rules.with(Rule::Signatures))];
         let name = "Turn on signatures first";
         let about = "the same run again, in which lies can be proved";
-        return vec![TrickChoice { name, about, is_told: false, commands: commands }];
+        return vec![TrickChoice { name, about, is_told: false, commands }];
     }
     // Close the inspector, so that the lie's effect is visible in the sidebar. That comes first,
     // because a command after the lie would decline the question about a backup.

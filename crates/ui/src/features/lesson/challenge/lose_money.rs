@@ -104,7 +104,7 @@ fn open(
     let latest = faults.last().filter(|_| round.rule().is_none());
     let survival = latest.map(|fault| &world.actions()[fault.start].action);
     ChallengePage {
-        headline: survival.map_or(page.headline, |fault| why_it_survived(&fault, simulation)),
+        headline: survival.map_or(page.headline, |fault| why_it_survived(fault, simulation)),
         means: Means::Actions,
         prompt: if is_cued { cue::offer(world) } else { None },
         note: typeset(note),

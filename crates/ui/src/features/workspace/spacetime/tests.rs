@@ -83,8 +83,7 @@ fn clicking_a_message_selects_its_payload_and_highlights_related_messages() {
     assert!(matches!(selection, Selection::Request(_)));
     let block = first(Kind::Block).expect("the block was replicated");
     assert!(matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..))));
-    let mut watch = UiState::default();
-    watch.selection = Some(selection);
+    let watch = UiState { selection: Some(selection), ..UiState::default() };
     let selected = diagram(&bank, &watch);
     let selected = selected.messages.iter().filter(|message| message.is_selected);
     let kinds: Vec<(Kind, bool)> =
