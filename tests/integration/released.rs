@@ -90,6 +90,13 @@ fn every_released_run_replays_to_its_seal() {
     }
 }
 
+#[test]
+fn swarm_runs_of_revisions_4_to_7_replay_to_their_seals() {
+    for revision in 4..=7 {
+        assert_sealed(&format!("../data/revisions/{revision}.links"), 30);
+    }
+}
+
 /// Replays the link of a run, and checks its seal and its engine revision.
 #[track_caller]
 fn replay_sealed(path: &str, revision: Revision) -> Replay {

@@ -18,6 +18,7 @@ use raftbank_bank::base::{
 use raftbank_bank::chain::{self, Block, BlockError, Body, Header};
 use raftbank_bank::channel::{DropReason, Groups, LinkSettings, Settings};
 use raftbank_bank::client::{self, Ignored};
+use raftbank_bank::disk::order::Order;
 use raftbank_bank::server::{Checkpoint, Fact, Packet, Unreadable};
 use raftbank_raft::{self as raft, AppendOutcome, Incarnation, Message, Position, ReadId, Round};
 use std::cell::Cell;
@@ -268,7 +269,7 @@ impl Sampler {
             Action::Nudge { server: server() },
             Action::Edit { server: server(), key: self.key(), value: self.optional(self.key()) },
             Action::Edit { server: server(), key: "a \"key\"\n".into(), value: None },
-            Action::Edit { server: server(), key: "repair".into(), value: Some("salvage".into()) },
+            Action::RepairStep { server: server(), order: Order::parse("salvage") },
             Action::Repair { server: server() },
             Action::Load { rate: LoadRate::OFF },
             Action::Load { rate: LoadRate(self.number::<u32>() * 500) },
