@@ -6,14 +6,19 @@
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::Result;
-use crate::files::{read_text, temporary_folder, write};
+use crate::files::{copy, read_text, temporary_folder, write};
 use crate::tools::{Need, WASM, provide};
+use std::path::{Path, PathBuf};
 
 /// The name of the notices in `www`, in a site and in an archive.
 pub(super) const FILE: &str = "licences.html";
 
-/// The features with which the package `raftbank` depends on all that is shipped.
-const FEATURES: &str = "--features=page,ui";
+/// The packages that are shipped, each with its folder and its features.
+const SHIPPED: [(&str, &str, &[&str]); 3] = [
+    ("raftbank", ".", &["page"]),
+    ("raftbank-ui", "crates/ui", &[]),
+    ("raftbank-tools", "tools/pages", &[]),
+];
 
 /// The targets of the page and of the releases' programs.
 const TARGETS: [&str; 5] = [
@@ -32,7 +37,8 @@ pub(super) fn generate(mut build_env: BuildEnv) -> Result<()> {
     let folder = temporary_folder()?;
     let generated = folder.path().join(FILE);
     let mut about = build_env.command("cargo-about");
-    about.args(["generate", "--frozen", "--fail", FEATURES]).args(target_arguments());
+    about.args(["generate", "--offline", "--fail"]).args(target_arguments());
+    about.arg("--manifest-path").arg(write_root_package(&build_env.root, folder.path())?);
     about.args(["--config", "xtask/notices/about.toml", "xtask/notices/page.hbs"]);
     run(about.arg("--output-file").arg(&generated))?;
 
@@ -44,6 +50,21 @@ pub(super) fn generate(mut build_env: BuildEnv) -> Result<()> {
     Ok(())
 }
 
+/// Writes a package that depends on all that is shipped, in the locked versions, and returns its
+/// manifest. cargo-about starts from one package, and the program does not depend on the page.
+fn write_root_package(clone: &Path, folder: &Path) -> Result<PathBuf> {
+    let mut text = "[package]\nname = \"shipped\"\npublish = false\n[dependencies]\n".to_owned();
+    for (package, path, features) in SHIPPED {
+        text +=
+            &format!("{package} = {{ path = {:?}, features = {features:?} }}\n", clone.join(path));
+    }
+    copy(&clone.join("Cargo.lock"), &folder.join("Cargo.lock"))?;
+    copy(&clone.join("src/lib.rs"), &folder.join("src/lib.rs"))?;
+    let manifest = folder.join("Cargo.toml");
+    write(&manifest, text.as_bytes())?;
+    Ok(manifest)
+}
+
 fn target_arguments() -> [String; TARGETS.len()] {
     TARGETS.map(|target| format!("--target={target}"))
 }
@@ -52,7 +73,7 @@ fn target_arguments() -> [String; TARGETS.len()] {
 mod tests {
     use super::*;
     use crate::child::output;
-    use crate::page::module::PAGE;
+    use crate::page::module::{PAGE, SIDE_TOOLS};
     use std::collections::BTreeSet;
 
     const NOTICES: &str = include_str!("../../../www/licences.html");
@@ -66,8 +87,9 @@ mod tests {
     #[test]
     fn every_crate_that_is_shipped_has_a_notice() {
         let mut tree = BuildEnv::open().unwrap().cargo();
-        tree.args(["tree", "--locked", "--edges=normal", "--prefix=none", FEATURES]);
-        tree.args(["--package", "raftbank", "--package", PAGE.program]).args(target_arguments());
+        tree.args(["tree", "--locked", "--edges=normal", "--prefix=none", "--features=page"]);
+        let packages = ["raftbank", PAGE.program, SIDE_TOOLS.program];
+        tree.args(packages.map(|package| format!("--package={package}"))).args(target_arguments());
         let tree = output(&mut tree).unwrap();
         let mut shipped: BTreeSet<_> = (tree.lines())
             .filter(|line| !line.starts_with("raftbank"))
