@@ -9,13 +9,13 @@ use super::context::ExplainContext;
 use super::denial::{self, Denial};
 use super::past::{self, PastState};
 use super::reply::{self, Response, is_request, raft_message};
-use raftbank_bank::base::{Endpoint, Index, ServerId, Term};
+use raftbank_bank::base::{Endpoint, Index, MessageId, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::server::Fact;
 use raftbank_raft::{AppendOutcome, Message, Position, RequestVote, Role};
 use raftbank_sim::sim::{Action, Stamped, World};
-use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, MessageId, Trace};
+use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, Trace};
 use std::cmp::Ordering;
 
 /// Step limit of a forecast, which must finish within a few frames.

@@ -14,11 +14,11 @@ use super::reused_number::{self, holds_request};
 use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::{Answer, Claim, Reason, Remedy, Stage, handover, leader, lost_request, read, refusal};
 use raftbank_bank::bank::{Outcome, Seen, Verdict};
-use raftbank_bank::base::{Endpoint, ServerId};
+use raftbank_bank::base::{Endpoint, MessageId, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Packet, Server};
 use raftbank_sim::sim::Flight;
-use raftbank_sim::trace::{EventKind, MessageId};
+use raftbank_sim::trace::EventKind;
 use raftbank_text::count;
 
 /// The location of a pending request: its stage, the end of the headline, reasons and remedies.

@@ -6,12 +6,12 @@ use super::Reason;
 use super::context::ExplainContext;
 use super::facts::{Label, NetworkFact, Whereabouts};
 use super::reply::raft_message;
-use raftbank_bank::base::{Endpoint, ServerId, Term, Time};
+use raftbank_bank::base::{Endpoint, MessageId, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::channel::DropReason;
 use raftbank_raft::Message;
 use raftbank_sim::sim::{Action, Stamped};
-use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, MessageId};
+use raftbank_sim::trace::{Envelope, Event, EventId, EventKind};
 
 /// A sent message and its outcome. Duplicates count as the message itself.
 #[derive(Clone, Copy)]

@@ -66,7 +66,7 @@ pub(super) enum Task {
     #[command(hide = true)]
     Lessons,
     /// Puts the side tools beside the page that trunk builds.
-    #[command(hide = true, alias = "log-worker")]
+    #[command(hide = true)]
     SideTools {
         /// Adds them to the page that trunk serves already.
         #[arg(long)]

@@ -2,12 +2,12 @@
 
 use super::{Checkers, Property};
 use crate::action::Action;
-use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, MessageId};
+use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind};
 use raftbank_bank::bank::{
     Ledger, Operation, Outcome, Refusal, Request, RequestId, Transaction, Verdict,
 };
 use raftbank_bank::base::{
-    AccountId, ClientId, Endpoint, Hash, Index, Membership, ServerId, Term, Time,
+    AccountId, ClientId, Endpoint, Hash, Index, Membership, MessageId, ServerId, Term, Time,
 };
 use raftbank_bank::chain::{self, Block, Body, Header};
 use raftbank_bank::client;

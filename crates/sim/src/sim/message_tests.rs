@@ -1,8 +1,8 @@
 //! Tests of the actions that drop, delay or duplicate a single message, on whole simulations.
 
 use super::{ActError, Action, Config, Disks, Flight, Simulation};
-use crate::trace::{EventKind, MessageId, RunDigest};
-use raftbank_bank::base::{Endpoint, ServerId, Span, Time};
+use crate::trace::{EventKind, RunDigest};
+use raftbank_bank::base::{Endpoint, MessageId, ServerId, Span, Time};
 use raftbank_bank::channel::{DELAY_LONGEST, DELAY_SHORTEST};
 use raftbank_bank::server::PacketKind;
 

@@ -5,8 +5,8 @@
 use super::network::Flight;
 use super::schedule::Due;
 use super::{ActError, World};
-use crate::trace::{Envelope, EventId, EventKind, MessageId};
-use raftbank_bank::base::{Endpoint, Span};
+use crate::trace::{Envelope, EventId, EventKind};
+use raftbank_bank::base::{Endpoint, MessageId, Span};
 use raftbank_bank::channel::{DELAY_LONGEST, DELAY_SHORTEST, DropReason};
 
 impl World {

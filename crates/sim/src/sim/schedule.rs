@@ -7,8 +7,7 @@
 //! (`World::is_live`).
 
 use super::node::SyncNumber;
-use crate::trace::MessageId;
-use raftbank_bank::base::{Endpoint, ServerId, Time};
+use raftbank_bank::base::{Endpoint, MessageId, ServerId, Time};
 use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 

@@ -8,7 +8,6 @@
 //! This file has only the state, the start and the accessors. [`events`](super::events) makes the
 //! steps, and [`act`](super::act) executes the actions.
 
-use super::Circumstances;
 use super::chaos::ChaosState;
 use super::disks::session;
 use super::lineage::digest_of_start;
@@ -18,12 +17,14 @@ use super::node::{Node, State};
 use super::repair::Repair;
 use super::schedule::{Due, Entry, Schedule, Wake};
 use super::stamped::Stamped;
-use super::{Config, Disks};
-use crate::trace::{Event, EventId, MessageId, StopReason};
+use super::{Circumstances, Config, Disks};
+use crate::trace::{Event, EventId, StopReason};
 use raftbank_bank::audit::{Excerpt, Lineage};
 use raftbank_bank::bank::{Request, RequestId};
 use raftbank_bank::base::random::{Rng, stream};
-use raftbank_bank::base::{Change, ClientId, Endpoint, Hash, Map, Membership, ServerId, Set, Time};
+use raftbank_bank::base::{
+    Change, ClientId, Endpoint, Hash, Map, Membership, MessageId, ServerId, Set, Time,
+};
 use raftbank_bank::channel::Channel;
 use raftbank_bank::client::{Client, MAX_FINISHED, MAX_SEQ, Saved};
 use raftbank_bank::disk::layout::Key;

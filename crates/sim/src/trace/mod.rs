@@ -26,7 +26,7 @@ pub use disk_record::DiskRecord;
 pub use lines::line;
 pub use ring::Trace;
 
-pub use raftbank_bank::base::MessageId;
+use raftbank_bank::base::MessageId;
 
 use crate::action::Action;
 use raftbank_bank::base::{ClientId, Endpoint, ServerId, Time};

@@ -6,13 +6,12 @@
 
 use crate::model::queries::messages;
 use raftbank_bank::bank::RequestId;
-use raftbank_bank::base::{Endpoint, Rules, Span, Time};
+use raftbank_bank::base::{Endpoint, MessageId, Rules, Span, Time};
 use raftbank_bank::server::{Packet, PacketKind};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::{
     ActError, Action, Config, Flight, Replay, Run, RunError, Simulation, Stamped,
 };
-use raftbank_sim::trace::MessageId;
 
 /// The most steps beyond those of the original run. Only extreme settings reach it.
 const EXTRA_STEPS_MAX: u64 = 100_000;

@@ -9,9 +9,8 @@ use super::tamper::{TamperedCopy, Tampering};
 use super::workspace;
 use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::bank::RequestId;
-use raftbank_bank::base::{ClientId, Endpoint, Index, ServerId, Time};
+use raftbank_bank::base::{ClientId, Endpoint, Index, MessageId, ServerId, Time};
 use raftbank_sim::check::Property;
-use raftbank_sim::trace::MessageId;
 use raftbank_why::Question;
 use std::rc::Rc;
 

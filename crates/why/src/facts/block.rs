@@ -8,9 +8,9 @@
 
 use crate::Reason;
 use crate::words::{shares, timestamp, timestamp_after};
-use raftbank_bank::base::{Endpoint, Index, ServerId, Term, Time};
+use raftbank_bank::base::{Endpoint, Index, MessageId, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
-use raftbank_sim::trace::{Event, MessageId};
+use raftbank_sim::trace::Event;
 use raftbank_text::{count, list, list_or_nobody, plural};
 use raftbank_view::Tally;
 

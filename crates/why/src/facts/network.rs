@@ -10,10 +10,10 @@ use crate::Reason;
 use crate::links::LinkChange;
 use crate::words::{percent, shares, timestamp, timestamp_after, took};
 use raftbank_bank::base::random::Ppm;
-use raftbank_bank::base::{ServerId, Span, Time};
+use raftbank_bank::base::{MessageId, ServerId, Span, Time};
 use raftbank_bank::channel::DropReason;
 use raftbank_sim::sim::Stamped;
-use raftbank_sim::trace::{Envelope, Event, EventId, MessageId};
+use raftbank_sim::trace::{Envelope, Event, EventId};
 use raftbank_text::list;
 use raftbank_view::Tally;
 

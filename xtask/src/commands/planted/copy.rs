@@ -45,7 +45,8 @@ const DRIVER: &str = "src/commands/planted/driver.rs";
 pub(super) fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
     let crates = folder.join("crates");
     remove(&crates)?;
-    for name in CRATES {
+    // A checkout of an earlier release lacks `scenario`, which only the directed tests need.
+    for name in CRATES.into_iter().filter(|name| sources.join("crates").join(name).is_dir()) {
         copy_folder(&sources.join("crates").join(name), &crates.join(name))?;
     }
     // The crates' tests use this one, except in a checkout of an earlier release.

@@ -2,8 +2,8 @@
 
 use crate::action::{Action, Trick};
 use crate::check::testing::{TestTrace, block, paid, server};
-use crate::trace::{Envelope, EventKind, MessageId};
-use raftbank_bank::base::{Endpoint, Term};
+use crate::trace::{Envelope, EventKind};
+use raftbank_bank::base::{Endpoint, MessageId, Term};
 use raftbank_bank::server::{MessageProof, Packet};
 use raftbank_bank::sign::{Keyring, Signer, Text, Verifier};
 use raftbank_raft::{Message, RequestVoteReply};

@@ -2,8 +2,8 @@
 
 use crate::check::Property::*;
 use crate::check::testing::{TestTrace, block, server};
-use crate::trace::{DiskRecord, Envelope, EventKind, MessageId};
-use raftbank_bank::base::{Endpoint, Term};
+use crate::trace::{DiskRecord, Envelope, EventKind};
+use raftbank_bank::base::{Endpoint, MessageId, Term};
 use raftbank_bank::server::{Fact, MessageProof, Packet};
 use raftbank_raft::{Message, Position, RequestVote};
 

@@ -199,9 +199,17 @@ impl World {
     fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
         // A disk that has nothing else keeps an order that says that the repair has ended.
         let order = order.or(self.has_only_order(id).then_some(Order::ENDED));
-        let event =
-            self.record(cause, EventKind::Acted(Action::RepairStep { server: id, order }.into()));
+        let event = self.record_step(id, order, cause);
         self.write_order(id, order, event);
+    }
+
+    fn record_step(
+        &mut self,
+        server: ServerId,
+        order: Option<Order>,
+        cause: Option<EventId>,
+    ) -> EventId {
+        self.record(cause, EventKind::Acted(Action::RepairStep { server, order }.into()))
     }
 
     /// Whether a disk would be empty without its order, and so look like a new one after a power

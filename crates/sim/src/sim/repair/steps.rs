@@ -5,7 +5,7 @@
 
 use super::{Repair, contradicts};
 use crate::sim::{Action, World};
-use crate::trace::{EventId, EventKind};
+use crate::trace::EventId;
 use raftbank_bank::base::{Change, Index, Membership, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::Write;
@@ -184,12 +184,8 @@ impl World {
     fn start_as_new(&mut self, id: ServerId, cause: Option<EventId>) {
         // In the trace this is a reset to term 0, and the end of the repair.
         let reset = Order { step: Step::Reset(Term(0), Index::ZERO), rejoin: None };
-        self.record(
-            cause,
-            EventKind::Acted(Action::RepairStep { server: id, order: Some(reset) }.into()),
-        );
-        let event = self
-            .record(cause, EventKind::Acted(Action::RepairStep { server: id, order: None }.into()));
+        self.record_step(id, Some(reset), cause);
+        let event = self.record_step(id, None, cause);
         let keys = self.nodes[&id].disk().image().keys();
         let removals: Vec<Write> = keys.cloned().map(Write::remove).collect();
         self.edit(id, &removals, event);

@@ -6,9 +6,8 @@
 
 use super::super::{Action, Flight, Node, RATE_FASTEST, RATE_SLOWEST, World};
 use super::{FailureReason, Swarm};
-use crate::trace::MessageId;
 use raftbank_bank::base::random::{CERTAIN, happens, span_between};
-use raftbank_bank::base::{Endpoint, ServerId, Span};
+use raftbank_bank::base::{Endpoint, MessageId, ServerId, Span};
 use raftbank_bank::disk::layout::ServerKey;
 use raftbank_bank::server::PacketKind;
 use raftbank_raft::Role;

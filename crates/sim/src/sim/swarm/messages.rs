@@ -5,9 +5,8 @@
 
 use super::super::Action;
 use super::Swarm;
-use crate::trace::MessageId;
-use raftbank_bank::base::Span;
 use raftbank_bank::base::random::span_between;
+use raftbank_bank::base::{MessageId, Span};
 use rand::RngExt;
 
 /// The longest delay. A message sent before an election may arrive long after it, but still well

@@ -5,10 +5,9 @@ use super::Kind;
 use super::finding::Finding;
 use crate::model::queries::actions::pay;
 use raftbank_bank::bank::Verdict;
-use raftbank_bank::base::{Rule, Span};
+use raftbank_bank::base::{MessageId, Rule, Span};
 use raftbank_bank::server::Packet;
 use raftbank_sim::sim::{Action, Simulation, Stamped, World};
-use raftbank_sim::trace::MessageId;
 
 /// Returns the payment and the loss of its reply, as they happen in this calm example bank.
 pub(super) fn script(bank: &Simulation) -> Vec<Stamped> {

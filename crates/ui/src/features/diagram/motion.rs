@@ -5,12 +5,12 @@ use super::geometry::Point;
 use super::sizes::LEADER;
 use super::{ClusterDiagram, Placement, SerialNumbers};
 use crate::model::queries::labels;
-use raftbank_bank::base::{Endpoint, Time};
+use raftbank_bank::base::{Endpoint, MessageId, Time};
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::server::{Packet, Server};
 use raftbank_sim::sim::view::{message_kind, messages, party};
 use raftbank_sim::sim::{Simulation, World};
-use raftbank_sim::trace::{Envelope, Event, EventKind, MessageId};
+use raftbank_sim::trace::{Envelope, Event, EventKind};
 use raftbank_view::{MessageKind, MessageView, Party};
 
 /// Maximum number of messages drawn, and of crosses for lost ones.

@@ -6,7 +6,7 @@ use super::motion::{Dial, Mark, MarkKind, endpoints};
 use super::{ClusterDiagram, Motion, Placement, Sizes, draw, labels};
 use crate::text::decimal::tenths;
 use crate::widgets::entry::term_tint;
-use raftbank_sim::trace::MessageId;
+use raftbank_bank::base::MessageId;
 use std::fmt::Write as _;
 
 /// Number of term colours, and of trail colours: the terms', then votes, payments and heartbeats.

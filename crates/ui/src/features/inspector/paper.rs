@@ -5,7 +5,7 @@
 //! [`why::delivery`](raftbank_why::delivery), and is only worded here.
 
 use crate::widgets::entry::EntryState;
-use raftbank_sim::trace::MessageId;
+use raftbank_bank::base::MessageId;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct InPaper {

@@ -9,12 +9,12 @@ use super::paper::{CheckState, Field, InPaper};
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::{Needs, leader_id};
 use crate::testing::{act, fresh, run_ms};
-use raftbank_bank::base::{Endpoint, Map, Rule, Rules, ServerId, Term, Time};
+use raftbank_bank::base::{Endpoint, Map, MessageId, Rule, Rules, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{MessageProof, Packet, Server};
 use raftbank_raft::{AppendOutcome, Message, Position, RequestVote, Role};
 use raftbank_sim::sim::{Simulation, World, swarm};
-use raftbank_sim::trace::{Envelope, EventKind, MessageId};
+use raftbank_sim::trace::{Envelope, EventKind};
 use raftbank_why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
 use test_effort::effort;
 

@@ -7,10 +7,9 @@ use crate::model::queries::action_text::describe;
 use crate::model::queries::messages;
 use crate::model::rerun::Skipped;
 use crate::text::prose::block;
-use raftbank_bank::base::Time;
+use raftbank_bank::base::{MessageId, Time};
 use raftbank_sim::sim::history::{History, MarkKind};
 use raftbank_sim::sim::{Action, Stamped};
-use raftbank_sim::trace::MessageId;
 use raftbank_text::capitalize;
 
 /// An item in the list of steps.

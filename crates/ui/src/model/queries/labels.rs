@@ -1,12 +1,11 @@
 //! The short labels that messages carry in the diagram. Only one message of each topic has one.
 
 use raftbank_bank::bank::{Operation, Verdict};
-use raftbank_bank::base::Endpoint;
+use raftbank_bank::base::{Endpoint, MessageId};
 use raftbank_bank::server::{Packet, PacketKind};
 use raftbank_raft::{AppendOutcome, Flow, Message};
 use raftbank_sim::sim::view::message_kind;
 use raftbank_sim::sim::{Flight, World};
-use raftbank_sim::trace::MessageId;
 use raftbank_view::MessageKind;
 use std::cmp::Reverse;
 

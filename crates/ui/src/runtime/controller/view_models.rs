@@ -15,9 +15,9 @@ use crate::features::timeline::TimelineBar;
 use crate::model::queries::labels;
 use crate::model::selection::{DiagramState, Selection};
 use crate::platform::address::Display;
+use raftbank_bank::base::MessageId;
 use raftbank_bank::disk::Disk;
 use raftbank_bank::disk::layout::server_prefix;
-use raftbank_sim::trace::MessageId;
 use std::rc::Rc;
 
 /// At a fixed speed, messages get labels if the slowest takes this many real milliseconds.

@@ -2,17 +2,17 @@
 //! or move to their places.
 
 use super::paint::Painter;
-use crate::features::diagram::Destination;
 use crate::features::diagram::controls::Controls;
 use crate::features::diagram::geometry::Point;
 use crate::features::diagram::shapes::message_at;
-use crate::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext, Placement};
+use crate::features::diagram::{
+    ClusterDiagram, Destination, Emphasis, Motion, PageContext, Placement,
+};
 use crate::model::command::DiagramCommand;
 use crate::model::selection::{DiagramState, Selection};
 use crate::platform::browser;
-use raftbank_bank::base::ServerId;
+use raftbank_bank::base::{MessageId, ServerId};
 use raftbank_sim::sim::{Action, Simulation, World};
-use raftbank_sim::trace::MessageId;
 use std::rc::Rc;
 
 /// Time that a server takes to move to its place, in milliseconds.

@@ -14,7 +14,7 @@ use crate::model::queries::Condition;
 use crate::model::selection::Pane;
 use crate::text::decimal::tenths;
 use crate::widgets::markup::patch;
-use raftbank_sim::trace::MessageId;
+use raftbank_bank::base::MessageId;
 use web_sys::{Document, Element};
 
 const SVG: &str = "http://www.w3.org/2000/svg";

@@ -3,7 +3,7 @@
 use super::super::motion::{End, Mark, MarkKind, endpoints};
 use super::super::shapes::message_at;
 use super::*;
-use raftbank_sim::trace::MessageId;
+use raftbank_bank::base::MessageId;
 
 const FIRST: MessageId = MessageId(1);
 const SECOND: MessageId = MessageId(2);

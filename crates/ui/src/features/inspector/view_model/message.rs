@@ -9,12 +9,12 @@ use crate::model::queries::messages::{
 };
 use crate::model::workspace::requests::{RequestStatus, RequestSummary};
 use raftbank_bank::bank::{Operation, Verdict};
-use raftbank_bank::base::{Endpoint, Index};
+use raftbank_bank::base::{Endpoint, Index, MessageId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Packet;
 use raftbank_raft::{AppendOutcome, Message};
 use raftbank_sim::sim::{Action, Flight, Simulation, World};
-use raftbank_sim::trace::{Envelope, Event, EventKind, MessageId};
+use raftbank_sim::trace::{Envelope, Event, EventKind};
 use raftbank_why::{delivery, took};
 
 /// Builds a message's inspector, and adds what its receiver does with it.

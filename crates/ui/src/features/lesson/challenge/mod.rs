@@ -22,10 +22,9 @@ use crate::text::prose::{count_in_words, short_time};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use gestures::Gestures;
-use raftbank_bank::base::{ServerId, Span};
+use raftbank_bank::base::{MessageId, ServerId, Span};
 use raftbank_scenario::{Challenge, Condition, Goal, Outcome, ServerState};
 use raftbank_sim::sim::{Action, Simulation, World};
-use raftbank_sim::trace::MessageId;
 use raftbank_text::{capitalize, list_or_nobody, plural};
 
 const PERMITTED_ACTIONS_MAX: usize = 4;

@@ -39,9 +39,8 @@ pub(crate) use speeds::Speeds;
 use crate::model::queries::labels::Topic;
 use haste::{ELECTION_HASTE, LOAD_HASTE, Presses, QUEUE_HASTE, REQUEST_HASTE, WAIT_HASTE};
 use mining::MiningSpeed;
-use raftbank_bank::base::{Span, Time};
+use raftbank_bank::base::{MessageId, Span, Time};
 use raftbank_sim::sim::{Chaos, Flight, World};
-use raftbank_sim::trace::MessageId;
 use reading::{HeadlineTime, LABEL_MS, Labels, Steps};
 use situation::Situation;
 

@@ -12,9 +12,8 @@ use super::SLICE_MS;
 use super::situation::Situation;
 use crate::model::queries::labels::Topic;
 use crate::model::standing::Headline;
-use raftbank_bank::base::{Span, Time};
+use raftbank_bank::base::{MessageId, Span, Time};
 use raftbank_sim::sim::{Flight, World};
-use raftbank_sim::trace::MessageId;
 
 /// The real time for which a labelled message is in flight.
 pub(crate) const LABEL_MS: f64 = 1_500.0;

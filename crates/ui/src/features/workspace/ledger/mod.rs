@@ -24,12 +24,11 @@ use activity::activity;
 use layout::Layout;
 use members::{Configuration, Majorities};
 use payments::Payments;
-use raftbank_bank::base::{Endpoint, Index, ServerId};
+use raftbank_bank::base::{Endpoint, Index, MessageId, ServerId};
 use raftbank_bank::server::Packet;
 use raftbank_raft::{Message, Role};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
-use raftbank_sim::trace::MessageId;
 use raftbank_view::{ClusterView, ServerView, Slot, Status};
 
 /// View model of the Ledger view.

@@ -8,9 +8,9 @@ use crate::platform::browser;
 use crate::widgets::Glyph;
 use crate::widgets::entry::term_tint;
 use crate::widgets::press::on;
+use raftbank_bank::base::MessageId;
 use raftbank_bank::channel::DropReason;
 use raftbank_sim::sim::Action;
-use raftbank_sim::trace::MessageId;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -10,11 +10,10 @@ use crate::model::queries::{client_ids, messages};
 use crate::model::selection::Selection;
 use crate::model::standing::most_advanced;
 use crate::text::link::{loss, ms};
-use raftbank_bank::base::{Endpoint, Span};
+use raftbank_bank::base::{Endpoint, MessageId, Span};
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::server::PacketKind;
 use raftbank_sim::sim::{Flight, World};
-use raftbank_sim::trace::MessageId;
 use raftbank_why::took;
 use std::rc::Rc;
 

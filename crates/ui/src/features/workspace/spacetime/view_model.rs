@@ -6,13 +6,13 @@ use crate::features::workspace::history::operations::find;
 use crate::model::queries::messages::refusal;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::axis::{Axis, Target, TimeBounds, Window, source};
-use raftbank_bank::base::{Endpoint, Map, Span, Time};
+use raftbank_bank::base::{Endpoint, Map, MessageId, Span, Time};
 use raftbank_bank::client;
 use raftbank_bank::server::{Packet, PacketKind};
 use raftbank_raft::Message as RaftMessage;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
-use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, MessageId};
+use raftbank_sim::trace::{Envelope, Event, EventId, EventKind};
 
 /// Time range shown before the user zooms.
 const DEFAULT_SPAN: Span = Span::ms(600);

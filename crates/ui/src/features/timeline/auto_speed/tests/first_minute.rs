@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::model::standing::Headline;
+use raftbank_bank::base::MessageId;
 use raftbank_bank::server::{Mining, PacketKind};
-use raftbank_sim::trace::MessageId;
 use test_effort::effort;
 
 /// Returns each set-up with its name, its frames per second and its number of seeds.
