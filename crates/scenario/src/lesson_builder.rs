@@ -241,7 +241,7 @@ impl LessonBuilder {
 
     pub(super) fn set_goal(&mut self, line: usize, goal: &Goal, at: &Simulation, past: &Past) {
         let from = Moment::of(at);
-        // `actions`, the number of actions in the solution, is known only at the end of the run.
+        // The number of actions in the solution is known only at the end of the run.
         let challenge =
             Challenge { goal: goal.clone(), from, past: past.for_attempt(), actions: 0 };
         self.challenge = Some((line, challenge));

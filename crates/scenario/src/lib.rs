@@ -10,7 +10,8 @@
 //! - A [`Grading`] replays a reader's [`Submission`] and grades it again. A [`Regrading`] does so
 //!   on the engine revision that the reader had.
 //! - [`to_text`] writes any run as a scenario.
-//! - [`payment_file`] reads a table of payments, and [`saved_state`] writes what a server has stored.
+//! - [`payment_file`] reads a table of payments, and [`saved_state`] writes what a server has
+//!   stored.
 //!
 //! Every failure is a [`ScenarioError`] with a line and column. Nothing here reads a file.
 //!

@@ -43,7 +43,8 @@ pub(super) struct FormerMeanings {
 }
 
 impl Past {
-    /// Gives a balance today's meaning on any revision. Only a lesson's marks depend on the old one.
+    /// Gives a balance today's meaning on any revision. Only a lesson's marks depend on the old
+    /// one.
     pub(super) fn test_committed_balances(&mut self) {
         self.former_meanings.balances_ignore_stopped = false;
     }

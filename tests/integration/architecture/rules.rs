@@ -122,7 +122,8 @@ fn as_one_crate(tokens: &[Token]) -> Vec<Token> {
     tokens.iter().enumerate().flat_map(respell).collect()
 }
 
-/// Checks a file of the page. Test files may import from any layer, and `legacy` stands beside the layers.
+/// Checks a file of the page. Test files may import from any layer, and `legacy` stands beside the
+/// layers.
 fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
     let layer = |name: &str| PAGE.iter().position(|layer| *layer == name);
     let module = module_of(file);

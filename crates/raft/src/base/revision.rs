@@ -6,8 +6,8 @@
 //! (its replay checksum) hashes the text of the events, so the engine keeps that text too.
 //!
 //! To change behaviour: raise [`Revision::CURRENT`] if it has been released, add a [`Change`], and
-//! return early with the old behaviour if `Rules::predates` it. `tests/released` replays the runs of every
-//! release.
+//! return early with the old behaviour if `Rules::predates` it. `tests/released` replays the runs
+//! of every release.
 //!
 //! Some changes concern the *repair* of a server with a damaged disk. Its *order* is the record on
 //! that disk that names the next step, and its *seat* is the server's role afterwards: voter,

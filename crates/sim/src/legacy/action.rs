@@ -1,5 +1,5 @@
-//! The actions that seals hash as edits of reserved keys, which is how earlier releases stored them.
-//! A real edit of such a key is hashed with a prefix. These keys and values must not change.
+//! The actions that seals hash as edits of reserved keys, which is how earlier releases stored
+//! them. A real edit of such a key is hashed with a prefix. These keys and values must not change.
 
 use crate::action::Action;
 use raftbank_bank::base::Span;

@@ -16,7 +16,8 @@ impl World {
         self.running_server(leader).raft().plan_change(members).map(drop).map_err(ActError::Change)
     }
 
-    /// Asks the leader for a membership. Before [`Change::RetryReconfiguration`], it asks only once.
+    /// Asks the leader for a membership. Before [`Change::RetryReconfiguration`], it asks only
+    /// once.
     pub(crate) fn change_unstaged_members(
         &mut self,
         leader: ServerId,

@@ -21,8 +21,8 @@
 //!
 //! A saved run must replay exactly, even after the engine's behaviour has changed. So a run names
 //! the *revision* of the engine that made it, and code asks `rules.has(Change::…)` or
-//! `rules.predates(Change::…)` wherever the revisions differ. A new run has every change, so a first
-//! reading can skip each early return of the second kind.
+//! `rules.predates(Change::…)` wherever the revisions differ. A new run has every change, so a
+//! first reading can skip each early return of the second kind.
 //!
 //! # Machines and their clocks
 //!

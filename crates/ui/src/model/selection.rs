@@ -178,7 +178,6 @@ pub(crate) struct UiState {
     pub why: Option<Question>,
     /// Whether the headline's "Why?" is answered below it.
     pub is_explaining: bool,
-    /// The state of the workspace.
     pub workspace: workspace::WorkspaceState,
     pub tampering: Option<Rc<Tampering>>,
     pub strip: StripState,

@@ -1,8 +1,8 @@
 //! The log viewer's timeline: leader periods, commits, crashes and violations of one run, with
 //! seeking and playback.
 //!
-//! In a `Track`, `begin` and `scale` are the times at the left and right edges, `leader_spans` are the
-//! leaders' bars, and `signs` mark crashes and violations.
+//! In a `Track`, `begin` and `scale` are the times at the left and right edges, `leader_spans` are
+//! the leaders' bars, and `signs` mark crashes and violations.
 
 use super::{LoadedLog, cite};
 use raftbank_bank::base::{Span, Time};

@@ -60,7 +60,6 @@ pub(crate) struct Inspector {
     pub causes: Vec<Cause>,
     /// A prediction of what happens next.
     pub next: Option<String>,
-    /// The action buttons.
     pub actions: Vec<ActionButton>,
     /// The lies that a server can be made to tell.
     pub tricks: Vec<TrickChoice>,
@@ -169,7 +168,7 @@ pub(crate) struct ActionButton {
     pub is_best: bool,
 }
 
-/// A lie that a server can be made to tell, as a button that sends the commands in `commands`.
+/// A lie that a server can be made to tell, as a button that sends `commands`.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct TrickChoice {
     pub name: &'static str,

@@ -72,7 +72,8 @@ impl Record {
                 }
                 _ => {}
             }
-            // A leadership ends with the first event after which its server does not lead that term.
+            // A leadership ends with the first event after which its server does not lead that
+            // term.
             for election in self.elections.iter_mut().filter(|election| election.until.is_none()) {
                 if self.running.get(&election.leader) != Some(&Some(election.term)) {
                     election.until = Some(event.at);

@@ -207,7 +207,6 @@ pub(crate) struct Footer {
     pub steps: Option<(usize, usize)>,
     /// The remark.
     pub text: String,
-    /// The buttons.
     pub buttons: Vec<FooterButton>,
 }
 

@@ -75,7 +75,6 @@ pub(crate) struct TimelineBar {
     pub unit: &'static str,
     /// Whether that moment is before the end of the branch.
     pub is_past: bool,
-    /// The track.
     pub track: Track,
     pub branches: Rc<Vec<Tab>>,
     /// The user's own run and a search's results, once there are any.

@@ -1,5 +1,6 @@
 //! Read-only queries about a simulated world that several features need. Those about Raft forward
-//! to [`ClusterView`](raftbank_view::ClusterView), and those about the bank's [`standing`](super::standing) to that.
+//! to [`ClusterView`](raftbank_view::ClusterView), and those about the bank's
+//! [`standing`](super::standing) to that.
 
 pub(crate) mod action_text;
 pub(crate) mod actions;

@@ -29,8 +29,8 @@ pub(crate) fn inline_svg(drawing: &Drawing) -> String {
     elements(drawing, |ink| ink.0)
 }
 
-/// Serializes a drawing for the page. The paths and the labels are separate, so that a new path does
-/// not change the positions of the labels in the document.
+/// Serializes a drawing for the page. The paths and the labels are separate, so that a new path
+/// does not change the positions of the labels in the document.
 #[cfg(target_arch = "wasm32")]
 pub(super) fn inline_layers(drawing: &Drawing) -> [String; 2] {
     layers(drawing, |ink| ink.0, "")
