@@ -52,7 +52,6 @@ pub(crate) fn legs(history: &RequestHistory<'_>) -> Vec<Leg> {
     legs
 }
 
-/// Returns the value of [`Leg::part`] for a phase.
 fn leg_kind(awaited: Awaited) -> LegKind {
     match awaited {
         Awaited::Leader => LegKind::Election,
