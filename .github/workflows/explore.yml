@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
-      - run: rustup toolchain install 1.95 && rustup default 1.95
+      - run: rustup toolchain install 1.100 && rustup default 1.100
       - run: cargo xtask test --explore --yes
 
   advisories:

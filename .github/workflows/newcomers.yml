@@ -26,8 +26,8 @@ jobs:
         include:
           # This runner's Chromium is a snapshot build.
           - { system: ubuntu-24.04, rust: stable, chrome: google-chrome, cache: .cache }
-          - { system: macos-15, rust: "1.95", cache: Library/Caches }
-          - { system: windows-2025, rust: "1.95", cache: AppData/Local }
+          - { system: macos-15, rust: "1.100", cache: Library/Caches }
+          - { system: windows-2025, rust: "1.100", cache: AppData/Local }
     runs-on: ${{ matrix.system }}
     timeout-minutes: 180
     steps:

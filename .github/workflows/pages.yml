@@ -38,7 +38,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
-      - run: rustup toolchain install 1.95 && rustup default 1.95
+      - run: rustup toolchain install 1.100 && rustup default 1.100
       # After Test, the site that it has tested is published. Otherwise one is built.
       - if: github.event_name == 'workflow_run'
         uses: actions/download-artifact@v8

@@ -18,14 +18,14 @@ pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 /// The page's target.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// The newest trunk that builds with this project's Rust.
-const TRUNK: &str = "0.21.14";
+/// The trunk with which the tests check `trunk serve` and `trunk build`.
+const TRUNK: &str = "0.22.1";
 
 /// A geckodriver version that supports current Firefox releases.
 const GECKODRIVER: &str = "0.37.1";
 
-/// The mdBook that makes the manual's pages. conda-forge has this version too.
-const MDBOOK: &str = "0.5.2";
+/// The mdBook that makes the manual's pages.
+const MDBOOK: &str = "0.5.4";
 
 /// The cargo-about that wrote `www/licences.html`.
 const CARGO_ABOUT: &str = "0.9.3";

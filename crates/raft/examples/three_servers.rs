@@ -138,7 +138,7 @@ impl Cluster {
             // Persist. The messages stay in `held` until the core is told that this is done.
             let Some(ready) = raft.take_ready() else { return };
             let (writes, held) = ready.into_parts();
-            journal.push(postcard::to_stdvec(&writes).expect("the value serializes"));
+            journal.push(postcard::to_vec(&writes).expect("the value serializes"));
             // A real disk calls fsync here. Otherwise only the commit index changed, which may be lost.
             if writes.must_sync {
                 *synced = journal.len();
@@ -147,7 +147,7 @@ impl Cluster {
             // Send.
             let outbox = raft.persisted(held, *now);
             for (to, message) in outbox.messages {
-                let bytes = postcard::to_stdvec(&message).expect("the value serializes");
+                let bytes = postcard::to_vec(&message).expect("the value serializes");
                 queue.push_back((*now + Span::ms(10), id, to, bytes));
             }
 
@@ -173,7 +173,7 @@ impl Cluster {
 
             // The caller decides when to compact, because only it can serialize its state.
             if raft.applied().0 >= raft.log().base().index.0 + SNAPSHOT_INTERVAL {
-                let data = postcard::to_stdvec(state).expect("the value serializes");
+                let data = postcard::to_vec(state).expect("the value serializes");
                 raft.try_compact(raft.applied(), data.into()).expect("the index is applied");
             }
         }

@@ -86,7 +86,7 @@ impl Job {
             .0
             .and_then(|files| files.finish().map_err(|why| Failure::Unusable(why.to_string())));
         let reply = log.map(|log| Examination::new(log).analyze());
-        postcard::to_stdvec(&reply).expect("every sequence has a known length")
+        postcard::to_vec(&reply).expect("every sequence has a known length")
     }
 }
 

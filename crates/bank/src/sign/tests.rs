@@ -145,6 +145,6 @@ fn certificates_and_keys_round_trip_through_json() {
 #[test]
 fn certificates_round_trip_through_postcard() {
     let certificate = commit(&[(1, block(2, 7)), (2, block(2, 5))]);
-    let bytes = postcard::to_stdvec(&certificate).expect("it can be written");
+    let bytes = postcard::to_vec(&certificate).expect("it can be written");
     assert_eq!(postcard::from_bytes::<CommitCertificate>(&bytes).expect("it is read"), certificate);
 }

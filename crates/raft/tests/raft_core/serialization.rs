@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use std::fmt::Debug;
 
 fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
-    let bytes = postcard::to_stdvec(value).expect("the value serializes");
+    let bytes = postcard::to_vec(value).expect("the value serializes");
     assert_eq!(&postcard::from_bytes::<T>(&bytes).expect("the value deserializes"), value);
     let text = serde_json::to_string(value).expect("the value serializes");
     assert_eq!(&serde_json::from_str::<T>(&text).expect("the value deserializes"), value, "{text}");

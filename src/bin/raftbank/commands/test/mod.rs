@@ -134,8 +134,9 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
 fn open(arguments: &Arguments, log: String) {
     let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
     let index = ("index.json".to_owned(), index.to_string().into_bytes());
-    // This returns only if the page cannot be served, after printing the reason.
-    serve::open_logs(arguments.port, vec![index, ("0".to_owned(), log.into_bytes())]);
+    // This returns only if the page cannot be served, after printing the reason. The exit code stays
+    // that of the failure.
+    let _ = serve::open_logs(arguments.port, vec![index, ("0".to_owned(), log.into_bytes())]);
 }
 
 fn not_saved(error: &Error) -> String {

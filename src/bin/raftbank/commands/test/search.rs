@@ -248,7 +248,7 @@ impl<'a> Tester<'a> {
         let take_seed = || {
             let has_time = scope.time_limit.is_none_or(|limit| began.elapsed() < limit);
             let step = |seed| (has_time && seed < end.load(Relaxed)).then(|| seed + 1);
-            next.fetch_update(Relaxed, Relaxed, step).ok()
+            next.try_update(Relaxed, Relaxed, step).ok()
         };
         let (sender, results) = mpsc::sync_channel(scope.jobs);
         let work = |sender: mpsc::SyncSender<_>| {
