@@ -82,6 +82,13 @@ impl Statements {
         }
     }
 
+    /// Drops a server's votes in this term and all later ones.
+    pub fn forget_votes_from(&mut self, server: ServerId, term: Term) {
+        if let Some(signed) = self.by_server.get_mut(&server) {
+            signed.votes.retain(|voted, _| *voted < term);
+        }
+    }
+
     /// Adds a statement that `server` signed. Returns the lie that it proves, if any.
     pub fn add(&mut self, server: ServerId, text: Text) -> Option<Lie> {
         let (pair, (other, _)) = self.record(server, (text, None))?;

@@ -27,6 +27,7 @@ use crate::trace::{Event, EventId, EventKind};
 use raftbank_bank::audit::{Conviction, Lie, Pair, Statements};
 use raftbank_bank::base::{Endpoint, Hash, Index, Map, ServerId, Set};
 use raftbank_bank::chain::Block;
+use raftbank_bank::disk::order::Step;
 use raftbank_bank::server::{Fact, MessageProof, Packet};
 use raftbank_bank::sign::{
     Answer, BlockId, CommitCertificate, ElectionCertificate, Signature, Text, Verifier,
@@ -117,6 +118,13 @@ impl Accountability {
                     }
                     _ => None,
                 });
+                // No other disk has reached the term of a reset. So a vote from there on was for the
+                // server itself, has elected nobody, and is in no file that an audit could read.
+                if let Action::RepairStep { server, order: Some(order) } = **action
+                    && let Step::Reset(term, _) = order.step
+                {
+                    self.statements.forget_votes_from(server, term);
+                }
                 None
             }
             EventKind::Sent(envelope) => {

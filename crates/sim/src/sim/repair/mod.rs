@@ -48,11 +48,10 @@
 //! for a block of that term or a later one.
 //!
 //! **With signatures on**, the server always starts one term above, so that its new signatures and
-//! its old ones never prove a lie. A voter enters the term of whoever gets its pre-vote, so a
-//! server campaigns at most one term above what a quorum has on disk. Everything that it signed is
-//! thus of its new term or an earlier one. From now on it acknowledges no block of an earlier term,
-//! and votes only in later ones, for logs that end in its new term or later. This bound needs the
-//! pre-vote rule, and voters that tell the truth about their term.
+//! its old ones never prove a lie. In that term or a later one it can have signed only votes for
+//! itself, since no other disk has got that far. They have elected nobody, so no certificate has them.
+//! From now on it acknowledges no block of an earlier term, and votes only in later ones, for logs
+//! that end in its new term or later. This needs other servers whose disks have their true term.
 //!
 //! # A disk that was never used
 //!
