@@ -1,8 +1,8 @@
 //! A histogram of durations on a fixed logarithmic scale.
 //!
 //! Commit latencies are counted this way, so that two intervals can be merged and still give
-//! percentiles. Each power of two is divided into eight equal *steps*, and a duration is remembered
-//! only by its step.
+//! percentiles. Each power of two is divided into eight equal *steps*, and a step remembers only
+//! the number of its durations, the shortest and the longest.
 
 use raftbank_bank::base::Span;
 
@@ -21,48 +21,57 @@ const MOST_BITS: u32 = 36;
 /// with a count are kept: at most about two hundred.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Histogram {
-    counted: Vec<(u8, u32)>,
+    counted: Vec<Counted>,
+}
+
+/// The durations of one step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Counted {
+    count: u32,
+    shortest: Span,
+    longest: Span,
 }
 
 impl Histogram {
     /// Counts a duration.
     pub fn add(&mut self, span: Span) {
-        self.count(step(span), 1);
+        self.count(Counted { count: 1, shortest: span, longest: span });
     }
 
     /// Adds all counts of another histogram.
     pub(crate) fn add_all(&mut self, other: &Self) {
-        other.counted.iter().for_each(|(step, count)| self.count(*step, *count));
+        other.counted.iter().for_each(|counted| self.count(*counted));
     }
 
-    fn count(&mut self, step: u8, more: u32) {
-        let place = self.counted.partition_point(|(at, _)| *at < step);
+    fn count(&mut self, more: Counted) {
+        let place = self.counted.partition_point(|at| step(at.shortest) < step(more.shortest));
         match self.counted.get_mut(place) {
-            Some((at, count)) if *at == step => *count = count.saturating_add(more),
-            _ => self.counted.insert(place, (step, more)),
+            Some(at) if step(at.shortest) == step(more.shortest) => {
+                at.count = at.count.saturating_add(more.count);
+                at.shortest = at.shortest.min(more.shortest);
+                at.longest = at.longest.max(more.longest);
+            }
+            _ => self.counted.insert(place, more),
         }
     }
 
     /// Returns the number of durations that were counted.
     pub fn total(&self) -> u64 {
-        self.counted.iter().map(|(_, count)| u64::from(*count)).sum()
+        self.counted.iter().map(|counted| u64::from(counted.count)).sum()
     }
 
-    /// Estimates a percentile, or returns `None` if nothing was counted. Within a step, durations
-    /// are assumed to be spread evenly.
+    /// Returns a percentile, or `None` if nothing was counted. It is exact for up to two durations.
+    /// More of one step are assumed to be spread evenly.
     pub fn percentile(&self, percent: u64) -> Option<Span> {
-        // The 1-based rank of the percentile.
-        let rank = (self.total() * percent).div_ceil(100).max(1);
-        let mut below = 0;
-        for (step, count) in &self.counted {
+        // The number of durations below the percentile.
+        let mut below = (self.total() * percent).div_ceil(100).saturating_sub(1);
+        for Counted { count, shortest, longest } in &self.counted {
             let count = u64::from(*count);
-            if below + count >= rank {
-                let (low, high) = (least_of(*step), least_of(step + 1));
-                // Interpolate to the middle of that rank's share of the step.
-                let part = 2 * (rank - below) - 1;
-                return Some(Span::us(low + (high - low) * part / (2 * count)));
+            if below < count {
+                let spread = (longest.0 - shortest.0) * below / (count - 1).max(1);
+                return Some(Span::us(shortest.0 + spread));
             }
-            below += count;
+            below -= count;
         }
         None
     }
@@ -78,25 +87,17 @@ fn step(span: Span) -> u8 {
     u8::try_from(step).expect("the scale has fewer than 256 steps")
 }
 
-/// Returns the shortest duration of a step, in microseconds.
-fn least_of(step: u8) -> u64 {
-    let (bits, fine) = (u32::from(step) >> FINE_BITS, u64::from(step) & ((1 << FINE_BITS) - 1));
-    ((1 << FINE_BITS) + fine) << (bits + LEAST_BITS - FINE_BITS)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use proptest::prelude::*;
 
     #[test]
-    fn each_step_begins_where_the_one_before_ends() {
-        let last = step(Span(u64::MAX));
-        assert_eq!(step(Span::ZERO), 0);
-        for at in 0..=last {
-            assert_eq!(step(Span::us(least_of(at))), at);
-            assert_eq!(step(Span::us(least_of(at + 1) - 1)), at);
-        }
+    fn a_single_duration_is_reported_exactly() {
+        let mut histogram = Histogram::default();
+        histogram.add(Span::us(8_090_123));
+        assert_eq!(histogram.percentile(50), Some(Span::us(8_090_123)));
+        assert_eq!(histogram.percentile(99), Some(Span::us(8_090_123)));
     }
 
     proptest! {
