@@ -148,7 +148,7 @@ fn a_lost_block_counts_although_nobody_knew_that_it_was_committed() {
         let why = bank.why(Question::NoLeader);
         assert!(why.contains("S2 lost blocks, and no reachable candidate"), "{why}");
         let why = bank.why(Question::Vote { voter: id(2), candidate: id(3) });
-        assert!(why.contains("it had lost blocks"), "{why}");
+        assert!(why.contains("It had lost blocks"), "{why}");
         bank.act("restart S1").run(5_000).assert_recovered(131, "in flight");
     }
 }

@@ -112,7 +112,10 @@ pub enum MessageKind {
     /// An acknowledgement of newly stored entries, for the leader of this term.
     Stored(Term),
     VoteRequest,
-    VoteReply,
+    VoteGranted,
+    VoteRefused,
+    /// The reply to an append that was not accepted.
+    Rejection,
     Heartbeat,
     HeartbeatReply,
     ClientRequest,

@@ -1,13 +1,14 @@
 //! Reports how the receiver of a message handled it, as data for the page's panel that shows a
 //! selected message.
 //!
-//! The decision is inferred from the receiver's reply and from the events that the arrival caused.
+//! The deciding check is inferred from the receiver's reply and from the events that the arrival caused.
 //! For a message that is still in flight, a copy of the world is stepped until the message has been
 //! handled (a forecast), and the copy's events are read in the same way.
 
 use super::context::ExplainContext;
-use super::denial::{self, Denial};
-use super::past::{self, PastState};
+use super::decision::{self, Decision};
+use super::denial;
+use super::past::{self, OwnEntry, PastState};
 use super::reply::{self, Response, is_request, raft_message};
 use raftbank_bank::base::{Endpoint, Index, MessageId, ServerId, Term};
 use raftbank_bank::chain::Block;
@@ -48,7 +49,9 @@ pub enum DeliveryOutcome {
 /// A receiver's handling of a message.
 #[derive(Clone, Debug)]
 pub struct Handling {
-    pub decision: Decision,
+    pub checked: Checked,
+    /// The decisions that it leads to, up to the reply.
+    pub decisions: Vec<Decision>,
     /// The facts that the receiver reported as a result.
     pub facts: Vec<Fact>,
     /// `None` unless the message is a RequestVote, an AppendEntries or an InstallSnapshot.
@@ -59,7 +62,7 @@ pub struct Handling {
 
 /// The check that a message failed at its receiver, or `Accepted` if it passed them all.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Decision {
+pub enum Checked {
     /// The vote was granted, the entries or snapshot chunk were accepted, or the reply was
     /// processed.
     Accepted,
@@ -67,17 +70,17 @@ pub enum Decision {
     StaleTerm(Term),
     /// The reply carries a later term, which the receiver adopts.
     NewerTerm,
-    /// The receiver believes that this leader, possibly itself, is still alive.
-    LeaderIsAlive(ServerId),
+    /// The receiver leads, and a majority still answers it (check-quorum).
+    Leads,
+    /// The receiver has just heard from this leader (check-quorum).
+    HearsLeader(ServerId),
     AlreadyVoted(ServerId),
     /// The receiver's log, which ends here, is more up to date.
     LogIsNewer(Position),
     /// The receiver lost entries, and votes for nobody until it has them again.
     Abstains,
-    /// The receiver's log does not match the entry before the new ones. The inner option is the
-    /// term of its own entry at that index, if any. The outer `None` means that the trace cannot
-    /// tell.
-    LogMismatch(Option<Option<Term>>),
+    /// The receiver's log does not match the entry before the new ones, and has this in its place.
+    LogMismatch(OwnEntry),
     /// The block or snapshot at this index failed verification, for the given reason.
     Invalid(Index, String),
     /// The receiver has left the role that was waiting for this reply.
@@ -139,7 +142,7 @@ fn forecast(world: &World, trace: &Trace, envelope: &Envelope) -> Option<Deliver
         return None;
     }
 
-    // The copy gets the recent events too, because decisions are inferred from earlier ones.
+    // The copy gets the recent events too, because checks are inferred from earlier ones.
     let first =
         EventId(trace.last_id().0.saturating_sub(FORECAST_HISTORY_EVENTS).max(trace.forgotten()));
     let mut world = world.clone();
@@ -194,7 +197,8 @@ fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery>
 /// Works out what the receiver did with the message that arrived in this event.
 fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) -> Handling {
     let mut handling = Handling {
-        decision: Decision::Accepted,
+        checked: Checked::Accepted,
+        decisions: Vec::new(),
         facts: Vec::new(),
         response: None,
         sends_from: None,
@@ -217,7 +221,10 @@ fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) 
         }
     }
 
-    // Only a Raft message has a decision. Its reply is the best evidence, if there is one.
+    let events = std::iter::once(arrival).chain(context.caused_by(arrival));
+    handling.decisions.extend(events.filter_map(|event| decision::derive(context, event)));
+
+    // Only a Raft message is checked. Its reply is the best evidence, if there is one.
     let (Endpoint::Server(sender), Endpoint::Server(id), Some(message)) =
         (envelope.from, envelope.to, raft_message(envelope))
     else {
@@ -225,15 +232,36 @@ fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) 
     };
     let receiver = Receiver { context, id, sender, arrival, facts: &handling.facts };
     let response = is_request(message).then(|| reply::find(context, id, arrival, envelope));
-    let decision = match &response {
-        _ if receiver.lies() => Decision::Lying,
+    let checked = match &response {
+        _ if receiver.lies() => Checked::Lying,
         Some(Response::Sent(reply)) => {
-            raft_message(reply).map_or(Decision::Unknown, |reply| receiver.replied(message, reply))
+            raft_message(reply).map_or(Checked::Unknown, |reply| receiver.replied(message, reply))
         }
         Some(response) => receiver.has_not_replied(response),
         None => receiver.processed(message),
     };
-    Handling { decision, response, ..handling }
+
+    // A reply that has waited for the disk is not among the events that the arrival caused.
+    if let Some(Response::Sent(reply)) = &response {
+        let is_late_reply = |event: &&Event| {
+            matches!(&event.kind, EventKind::Sent(sent) if sent.message == reply.message)
+                && event.cause != Some(arrival.id)
+        };
+        let sent = context.trace.after(arrival.id).find(is_late_reply);
+        handling.decisions.extend(sent.and_then(|sent| decision::derive(context, sent)));
+    }
+    Handling { checked, response, ..handling }
+}
+
+/// Infers the check that has decided the request in an `arrival`, given the reply to it.
+pub(crate) fn checked_before(
+    context: &ExplainContext<'_>,
+    arrival: &Event,
+    reply: &Message<Block>,
+) -> Option<Checked> {
+    let (sender, id, request) = reply::arrived(arrival)?;
+    let receiver = Receiver { context, id, sender, arrival, facts: &[] };
+    Some(if receiver.lies() { Checked::Lying } else { receiver.replied(request, reply) })
 }
 
 /// A server at the moment when a Raft message arrives.
@@ -260,70 +288,64 @@ impl Receiver<'_> {
         earlier.next().is_some_and(|(_, lies)| lies)
     }
 
-    /// Infers the decision from the reply to a request.
-    fn replied(&self, request: &Message<Block>, reply: &Message<Block>) -> Decision {
+    /// Infers the deciding check from the reply to a request.
+    fn replied(&self, request: &Message<Block>, reply: &Message<Block>) -> Checked {
         match (request, reply) {
-            _ if reply.term() > request.term() => Decision::StaleTerm(reply.term()),
+            _ if reply.term() > request.term() => Checked::StaleTerm(reply.term()),
             (Message::RequestVote(request), Message::RequestVoteReply(reply)) if !reply.granted => {
                 self.denied(request)
             }
             (_, Message::AppendEntriesReply(reply)) => {
                 match reply.outcome {
-                    AppendOutcome::Rejected { prev_index, .. } => Decision::LogMismatch(
+                    AppendOutcome::Rejected { prev_index, .. } => Checked::LogMismatch(
                         past::term_at(self.context, self.id, self.arrival.id, prev_index),
                     ),
-                    AppendOutcome::Accepted { .. } => Decision::Accepted,
-                    AppendOutcome::Stale => Decision::StaleTerm(reply.term),
+                    AppendOutcome::Accepted { .. } => Checked::Accepted,
+                    AppendOutcome::Stale => Checked::StaleTerm(reply.term),
                 }
             }
-            _ => Decision::Accepted,
+            _ => Checked::Accepted,
         }
     }
 
     /// Infers why the server refused its vote.
-    fn denied(&self, request: &RequestVote) -> Decision {
+    fn denied(&self, request: &RequestVote) -> Checked {
         let past = PastState::before(self.context, self.id, self.arrival.id);
-        match denial::find(self.context, (self.id, self.sender), request, self.arrival, &past) {
-            Some(Denial::StaleTerm(term)) => Decision::StaleTerm(term),
-            Some(Denial::Leads(_)) => Decision::LeaderIsAlive(self.id),
-            Some(Denial::HeardLeader { leader, .. }) => Decision::LeaderIsAlive(leader),
-            Some(Denial::VotedFor(other, _)) => Decision::AlreadyVoted(other),
-            Some(Denial::LogIsNewer(own)) => Decision::LogIsNewer(own),
-            Some(Denial::Abstains) => Decision::Abstains,
-            None => Decision::Unknown,
-        }
+        let denial =
+            denial::find(self.context, (self.id, self.sender), request, self.arrival, &past);
+        denial.map_or(Checked::Unknown, Checked::from)
     }
 
-    /// Infers the decision from the reported facts alone, because there is no reply.
-    fn has_not_replied(&self, response: &Response) -> Decision {
+    /// Infers the deciding check from the reported facts alone, because there is no reply.
+    fn has_not_replied(&self, response: &Response) -> Checked {
         let found = self.facts.iter().find_map(|fact| match fact {
             Fact::BlockRefused { height, why, .. } | Fact::SnapshotRefused { height, why, .. } => {
-                Some(Decision::Invalid(*height, why.clone()))
+                Some(Checked::Invalid(*height, why.clone()))
             }
             Fact::Voted(..) | Fact::Appended(_) | Fact::SnapshotInstalled { .. } => {
-                Some(Decision::Accepted)
+                Some(Checked::Accepted)
             }
             _ => None,
         });
         // A server that starts lying may withhold replies that it still owed.
         let is_honest = self.lie_actions().next().is_none();
         found.unwrap_or(match response {
-            Response::Nothing if is_honest => Decision::Ignored,
-            _ => Decision::Unknown,
+            Response::Nothing if is_honest => Checked::Ignored,
+            _ => Checked::Unknown,
         })
     }
 
-    /// Infers the decision for a reply, or for another message that expects no reply.
-    fn processed(&self, message: &Message<Block>) -> Decision {
+    /// Infers the deciding check for a reply, or for another message that expects no reply.
+    fn processed(&self, message: &Message<Block>) -> Checked {
         let entered = self.facts.iter().find_map(|fact| match fact {
             Fact::EnteredTerm(term) => Some(*term),
             _ => None,
         });
         if entered == Some(message.term()) {
-            return Decision::NewerTerm;
+            return Checked::NewerTerm;
         }
         let past = PastState::before(self.context, self.id, self.arrival.id);
-        let Some(term) = past.term else { return Decision::Unknown };
+        let Some(term) = past.term else { return Checked::Unknown };
 
         // Within its term, a message is only of use to a server in the role that waits for it.
         let waiting = match message {
@@ -333,12 +355,12 @@ impl Receiver<'_> {
             _ => Role::Leader,
         };
         match message.term().cmp(&term) {
-            Ordering::Less => Decision::StaleTerm(term),
-            Ordering::Greater if entered.is_some() => Decision::NewerTerm,
+            Ordering::Less => Checked::StaleTerm(term),
+            Ordering::Greater if entered.is_some() => Checked::NewerTerm,
             // The server did not adopt the later term, so it took no notice of the message.
-            Ordering::Greater => Decision::Ignored,
-            Ordering::Equal if past.role == Some(waiting) => Decision::Accepted,
-            Ordering::Equal => Decision::NotWaiting,
+            Ordering::Greater => Checked::Ignored,
+            Ordering::Equal if past.role == Some(waiting) => Checked::Accepted,
+            Ordering::Equal => Checked::NotWaiting,
         }
     }
 }

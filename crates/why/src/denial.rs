@@ -6,10 +6,11 @@
 //! so as not to elect a leader without them.
 
 use super::context::{ExplainContext, is_quorum, reported};
+use super::delivery::Checked;
 use super::past::{self, PastState};
 use super::reply::raft_message;
 use super::tracked_message::hears_leader;
-use raftbank_bank::base::{Endpoint, Rule, ServerId, Set, Span, Term};
+use raftbank_bank::base::{Endpoint, Rule, ServerId, Set, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::{Message, Position, RequestVote};
 use raftbank_sim::trace::{Event, EventId, EventKind};
@@ -24,13 +25,25 @@ pub(crate) enum Denial {
     HeardLeader {
         leader: ServerId,
         heard: EventId,
-        silence: Span,
     },
     VotedFor(ServerId, EventId),
     /// The voter's log, which ended at this position, was more up to date.
     LogIsNewer(Position),
     /// The voter had lost blocks.
     Abstains,
+}
+
+impl From<Denial> for Checked {
+    fn from(denial: Denial) -> Self {
+        match denial {
+            Denial::StaleTerm(term) => Self::StaleTerm(term),
+            Denial::Leads(_) => Self::Leads,
+            Denial::HeardLeader { leader, .. } => Self::HearsLeader(leader),
+            Denial::VotedFor(other, _) => Self::AlreadyVoted(other),
+            Denial::LogIsNewer(own) => Self::LogIsNewer(own),
+            Denial::Abstains => Self::Abstains,
+        }
+    }
 }
 
 /// Finds the reason for a refusal that is known to have happened; `None` if the trace cannot tell.
@@ -94,9 +107,7 @@ pub(crate) fn find(
         |event: &&Event| hears_leader(event, voter, leader, term) && !context.was_refused(event);
     let heard = context.before(arrival.id).find(is_contact);
     match heard.filter(|heard| is_only_reason || silence(heard) < timeout_min) {
-        Some(heard) => {
-            Some(Denial::HeardLeader { leader, heard: heard.id, silence: silence(heard) })
-        }
+        Some(heard) => Some(Denial::HeardLeader { leader, heard: heard.id }),
         None => ordinary,
     }
 }

@@ -6,8 +6,8 @@
 //! *world* is one simulated bank, and its *trace* is the list of its events, each with the event
 //! that caused it.)
 //!
-//! [`delivery()`] reports, as data, how the receiver of one message handled it, and
-//! [`progress()`] how far one request has come.
+//! [`decision`] says what a server decided in one event, and why. [`delivery()`] reports, as data,
+//! how the receiver of one message handled it, and [`progress()`] how far one request has come.
 //!
 //! # Explaining what did not happen
 //!
@@ -52,6 +52,7 @@ mod commit_prospect;
 mod committed;
 mod context;
 mod damage;
+pub mod decision;
 mod delivery;
 mod denial;
 mod disk_wait;
@@ -89,9 +90,10 @@ mod words;
 
 pub use answer::{Answer, Claim, Leg, LegKind, Reason, Remedy, Stage};
 pub use block::will_or_may;
-pub use delivery::{Decision, Delivery, DeliveryOutcome, Handling, delivery};
+pub use delivery::{Checked, Delivery, DeliveryOutcome, Handling, delivery};
 pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
 
+pub use past::OwnEntry;
 pub use progress::{BlockFate, Milestone, MinedBlock, RequestProgress, progress};
 pub use question::Question;
 pub use reply::Response;

@@ -1,12 +1,13 @@
 //! Reconstructs a server's state at an earlier event from the facts that it reported to the trace.
 
 use super::context::{ExplainContext, reported};
-use raftbank_bank::base::{Index, Membership, ServerId, Term, Time};
+use super::reply::raft_message;
+use raftbank_bank::base::{Endpoint, Index, Membership, ServerId, Term, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Server};
-use raftbank_raft::{Position, Raft, Role};
+use raftbank_raft::{Message, Position, Raft, Role};
 use raftbank_sim::sim::{Action, Clock};
-use raftbank_sim::trace::{Event, EventId};
+use raftbank_sim::trace::{Event, EventId, EventKind};
 
 /// A server's state just before an event. A field is `None` where the trace does not show it.
 #[derive(Default)]
@@ -112,30 +113,78 @@ impl PastState {
     }
 }
 
-/// Returns the term of a server's entry at an index just before an event: `Some(None)` if it had no
-/// entry, and `None` if the trace cannot tell.
+/// A server's role, without the rest of its state.
+#[derive(Clone, Copy)]
+pub(crate) struct PastRole {
+    pub role: Role,
+    pub term: Term,
+    /// The leader that a follower knows.
+    pub leader: Option<ServerId>,
+}
+
+/// Returns a server's role just before an input; `None` if the trace cannot tell.
+pub(crate) fn role(
+    context: &ExplainContext<'_>,
+    server: ServerId,
+    at: EventId,
+) -> Option<PastRole> {
+    let reported = facts_of(server, context.before(at)).find_map(|fact| match *fact {
+        Fact::BecameFollower(term, leader) => Some((Role::Follower, term, leader)),
+        Fact::Recovered { term, .. } => Some((Role::Follower, term, None)),
+        Fact::BecamePreCandidate(term) => Some((Role::PreCandidate, term, None)),
+        Fact::BecameCandidate(term) => Some((Role::Candidate, term, None)),
+        Fact::BecameLeader(term) => Some((Role::Leader, term, None)),
+        _ => None,
+    });
+    // The trace discards the election of a leader that leads for long, but has its heartbeats.
+    let sends_heartbeats = || {
+        context.before(at).find_map(|event| {
+            let EventKind::Sent(envelope) = &event.kind else { return None };
+            let Message::AppendEntries(append) = raft_message(envelope)? else { return None };
+            let is_timed = matches!(context.cause(event)?.kind, EventKind::Timer(_));
+            let is_own = envelope.from == Endpoint::Server(server);
+            (is_own && is_timed).then_some((Role::Leader, append.term, None))
+        })
+    };
+    reported.or_else(sends_heartbeats).map(|(role, term, leader)| PastRole { role, term, leader })
+}
+
+/// The entry that a server had at some index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OwnEntry {
+    Term(Term),
+    Missing,
+    /// The trace cannot tell.
+    Unknown,
+}
+
+/// Returns a server's entry at an index just before an event.
 pub(crate) fn term_at(
     context: &ExplainContext<'_>,
     server: ServerId,
     at: EventId,
     index: Index,
-) -> Option<Option<Term>> {
+) -> OwnEntry {
+    let entry = |term: Option<Term>| term.map_or(OwnEntry::Missing, OwnEntry::Term);
     if let Some(raft) = unchanged(context, server, at, changes_log) {
-        return Some(raft.log().term_at(index));
+        return entry(raft.log().term_at(index));
     }
     let term_if_there = |last: Position| (last.index == index).then_some(last.term);
-    facts_of(server, context.before(at)).find_map(|fact| match fact {
+    let found = facts_of(server, context.before(at)).find_map(|fact| match fact {
         Fact::Appended(block) if block.height() <= index => {
-            Some((block.height() == index).then(|| block.term()))
+            Some(entry((block.height() == index).then(|| block.term())))
         }
-        Fact::Truncated(from) if *from <= index => Some(None),
-        Fact::SnapshotInstalled { checkpoint, .. } => Some(term_if_there(checkpoint.position())),
+        Fact::Truncated(from) if *from <= index => Some(OwnEntry::Missing),
+        Fact::SnapshotInstalled { checkpoint, .. } => {
+            Some(entry(term_if_there(checkpoint.position())))
+        }
         Fact::Recovered { snapshot, blocks, .. } => {
             let kept = blocks.iter().find(|block| block.height() == index).map(Block::term);
-            Some(kept.or_else(|| term_if_there(snapshot.as_ref()?.position())))
+            Some(entry(kept.or_else(|| term_if_there(snapshot.as_ref()?.position()))))
         }
         _ => None,
-    })
+    });
+    found.unwrap_or(OwnEntry::Unknown)
 }
 
 /// Returns a server's membership just before an event; `None` if the trace cannot tell.
@@ -145,6 +194,9 @@ pub(crate) fn members(
     at: EventId,
 ) -> Option<Membership> {
     let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
+    if let Some(raft) = unchanged(context, server, EventId(at.0 - 1), changes) {
+        return Some(raft.membership().clone());
+    }
     let latest = facts_of(server, context.before(at)).find_map(|fact| match fact {
         Fact::MembershipChanged(members) => Some(members),
         Fact::Recovered { snapshot, blocks, .. } => {
@@ -154,7 +206,7 @@ pub(crate) fn members(
         }
         _ => None,
     });
-    latest.or_else(|| unchanged(context, server, at, changes).map(Raft::membership)).cloned()
+    latest.cloned()
 }
 
 /// Returns a function from any earlier world time to the server's local time, allowing for changes

@@ -6,11 +6,13 @@
 use super::context::{ExplainContext, reported};
 use super::request;
 use super::request_history::{RequestHistory, mining_height, outcome_in};
+use super::reused_number::holds_request;
 use raftbank_bank::bank::{Outcome, Request, RequestId, Verdict};
-use raftbank_bank::base::{Index, Membership, ServerId, Set};
+use raftbank_bank::base::{Endpoint, Index, Membership, ServerId, Set};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{self, Status};
-use raftbank_bank::server::{Fact, Server};
+use raftbank_bank::server::{Fact, Packet, Server};
+use raftbank_raft::Message;
 use raftbank_sim::sim::World;
 use raftbank_sim::trace::{DiskRecord, Event, EventId, EventKind, Trace};
 use raftbank_view::Tally;
@@ -25,6 +27,11 @@ pub struct RequestProgress {
     pub milestones: Vec<(EventId, Milestone)>,
     /// The server that is mining a block with the request now, and that block's index.
     pub mining: Option<(ServerId, Index)>,
+    /// The index of an uncommitted block with the request that a message in flight carries.
+    pub in_flight: Option<Index>,
+    /// The voters that have such a block, if some server does. Of several blocks, the one with the most
+    /// copies counts.
+    pub copies: Option<Tally>,
 }
 
 /// An event in the life of a request.
@@ -75,7 +82,7 @@ pub struct MinedBlock {
 #[derive(Clone, Debug, PartialEq)]
 pub enum BlockFate {
     Committed,
-    /// The latest leader has it, and is not known to be cut off. These voters have it on disk.
+    /// The latest leader has it, and is not known to be cut off. These voters have it.
     Replicating(Tally),
     /// No leader that could commit it has it. These servers do.
     Stranded(Vec<ServerId>),
@@ -129,7 +136,15 @@ pub fn progress(world: &World, trace: &Trace, id: RequestId) -> Option<RequestPr
         Status::Done { verdict, .. } => Some(verdict),
         Status::Pending => None,
     };
-    Some(RequestProgress { request: state.request, reply, milestones, mining: history.mining() })
+    let is_open = reply.is_none() && committed.is_empty();
+    Some(RequestProgress {
+        request: state.request,
+        reply,
+        milestones,
+        mining: history.mining(),
+        in_flight: history.block_in_flight().filter(|_| is_open).map(|(_, block)| block.height()),
+        copies: is_open.then(|| history.copies()).flatten(),
+    })
 }
 
 fn of_client(report: &client::Event) -> Option<Milestone> {
@@ -223,19 +238,18 @@ impl<'a> RequestHistory<'a> {
         }
         let context = &self.context;
         let index = block.height();
-        let is_on_disk = |id: ServerId| context.has_saved(id, block);
         let is_in_log = |server: &Server| server.block_at(index) == Some(block);
         if let Some(leader) = context.leader().filter(|leader| is_in_log(leader))
             && context.view.can_commit(leader.id())
         {
-            return BlockFate::Replicating(Tally::of(leader.raft().membership(), is_on_disk));
+            return BlockFate::Replicating(Tally::of(leader.raft().membership(), |id| {
+                self.has(id, block)
+            }));
         }
 
         // Without a leader that can commit it, the block is stranded wherever it still exists.
         let servers = context.world.nodes().map(|(id, _)| id);
-        // A running server that has dropped it does not count, although its disk may lag behind.
-        let has_it = |id: &ServerId| context.server(*id).map_or_else(|| is_on_disk(*id), is_in_log);
-        let holders: Vec<ServerId> = servers.filter(has_it).collect();
+        let holders: Vec<ServerId> = servers.filter(|id| self.has(*id, block)).collect();
         if !holders.is_empty() {
             return BlockFate::Stranded(holders);
         }
@@ -256,6 +270,42 @@ impl<'a> RequestHistory<'a> {
         } else {
             BlockFate::Lost
         }
+    }
+
+    /// Whether a server has a block: in its log or, while it is down, on its disk.
+    fn has(&self, id: ServerId, block: &Block) -> bool {
+        match self.context.server(id) {
+            Some(server) => server.block_at(block.height()) == Some(block),
+            None => self.context.has_saved(id, block),
+        }
+    }
+
+    /// Counts the copies of the uncommitted block with the request that has the most.
+    fn copies(&self) -> Option<Tally> {
+        let (context, members) = (&self.context, self.context.members());
+        let open = context.up().flat_map(|server| {
+            server.raft().log().between(server.applied(), server.raft().last_index())
+        });
+        let blocks = open.filter(|block| holds_request(context.world, block, self.id));
+        let tallies = blocks.map(|block| Tally::of(&members, |id| self.has(id, block)));
+        tallies.max_by_key(|tally| tally.counted.len())
+    }
+
+    /// Returns a block with the request that is on its way to a running server, and its sender.
+    pub(crate) fn block_in_flight(&self) -> Option<(ServerId, &'a Block)> {
+        let world = self.context.world;
+        world.in_flight().find_map(|(_, flight)| {
+            let (Endpoint::Server(from), Endpoint::Server(to)) = (flight.from, flight.to) else {
+                return None;
+            };
+            let Packet::Raft(Message::AppendEntries(append), _) = &*flight.packet else {
+                return None;
+            };
+            let is_taken = world.server(to).is_some_and(|to| to.raft().term() <= append.term)
+                && world.channel().passes(flight.from, flight.to).is_ok();
+            let mut blocks = append.entries.iter().filter(|_| is_taken);
+            Some((from, blocks.find(|block| holds_request(world, block, self.id))?))
+        })
     }
 
     /// Returns the miner of the latest term that is mining a block with the request.

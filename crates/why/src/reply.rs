@@ -4,7 +4,7 @@
 //! has the sync as its cause instead. Such replies are sent in the order in which their requests
 //! arrived, so they are matched by replaying the queue from a moment at which it was empty.
 
-use super::context::{ExplainContext, goes_down};
+use super::context::{ExplainContext, goes_down, reported};
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Packet};
@@ -33,6 +33,15 @@ pub(crate) fn raft_message(envelope: &Envelope) -> Option<&Message<Block>> {
         Packet::Raft(message, _) => Some(message),
         _ => None,
     }
+}
+
+/// Returns the sender, the receiver and the content of the Raft message that arrives in an event.
+pub(crate) fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
+    let EventKind::Arrived(envelope) = &event.kind else { return None };
+    let (Endpoint::Server(from), Endpoint::Server(to)) = (envelope.from, envelope.to) else {
+        return None;
+    };
+    Some((from, to, raft_message(envelope)?))
 }
 
 pub(crate) fn is_request(message: &Message<Block>) -> bool {
@@ -82,6 +91,8 @@ pub(crate) fn find(
     else {
         return Response::Unknown;
     };
+    let answers =
+        |sent: &Envelope, asked| raft_message(sent).is_some_and(|reply| fits(asked, reply));
     let mut queue: VecDeque<(EventId, &Message<Block>)> = VecDeque::new();
     for event in context.trace.after(start.id) {
         match &event.kind {
@@ -94,11 +105,13 @@ pub(crate) fn find(
             }
             kind if goes_down(kind, server) => return Response::WentDown,
             _ if shows_empty_queue(context, server, event) => return Response::Nothing,
-            EventKind::Sent(sent) if is_reply(sent) => {
+            // A signing follower sends a second reply to some heartbeats, which answers nothing.
+            EventKind::Sent(sent)
+                if is_reply(sent) && queue.iter().any(|(_, asked)| answers(sent, asked)) =>
+            {
                 // Earlier requests that this reply does not match were dropped without a reply.
                 while let Some((id, asked)) = queue.pop_front() {
-                    let is_answer = raft_message(sent).is_some_and(|reply| fits(asked, reply));
-                    match (is_answer, id == arrival.id) {
+                    match (answers(sent, asked), id == arrival.id) {
                         (true, true) => return Response::Sent(sent.clone()),
                         (false, true) => return Response::Nothing,
                         (true, false) => break,
@@ -113,6 +126,25 @@ pub(crate) fn find(
     // The trace ends without the reply, which can only still come if the disk is busy.
     let is_busy = context.world.node(server).is_some_and(|node| node.disk().staged().len() > 0);
     if is_busy { Response::Pending } else { Response::Nothing }
+}
+
+/// Finds the arrival of the request to which `server` sends this reply in the event `sent`.
+pub(crate) fn request_of<'a>(
+    context: &ExplainContext<'a>,
+    server: ServerId,
+    sent: &Event,
+    reply: &Envelope,
+) -> Option<&'a Event> {
+    let is_its_request = |arrival: &&Event| {
+        let EventKind::Arrived(request) = &arrival.kind else { return false };
+        let messages = raft_message(request).zip(raft_message(reply));
+        (request.from, request.to) == (reply.to, reply.from)
+            && messages.is_some_and(|(request, reply)| fits(request, reply))
+            && matches!(find(context, server, arrival, request), Response::Sent(found) if found.message == reply.message)
+    };
+    // No reply outlives a restart.
+    let is_start = |event: &Event| matches!(reported(event, server), Some(Fact::Recovered { .. }));
+    context.before(sent.id).take_while(|event| !is_start(event)).find(is_its_request)
 }
 
 /// Whether an event proves that none of a server's messages was waiting for its disk: the server

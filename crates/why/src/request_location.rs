@@ -93,9 +93,17 @@ pub(crate) fn transfer(history: &RequestHistory<'_>) -> Location {
         .or_else(|| reply_under_way(history))
         .or_else(|| under_way(history, "transfer"))
         .or_else(|| logged.map(|(holder, block)| in_block(history, holder, block)))
+        .or_else(|| in_a_message(history))
         .or_else(|| missing_reply(history, None))
         .or_else(|| rejected_as_busy(history))
         .unwrap_or_else(|| lost_request::transfer(context, history))
+}
+
+/// Locates a transfer whose block no running server has yet, because its leader went down.
+fn in_a_message(history: &RequestHistory<'_>) -> Option<Location> {
+    let (sender, block) = history.block_in_flight()?;
+    let text = format!("it is in block {}, which is on its way from {sender}.", block.height());
+    Some(Location::new(text).at(Stage::InLog(sender, block.height())))
 }
 
 /// Describes a transfer in an uncommitted block.

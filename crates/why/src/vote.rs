@@ -3,14 +3,14 @@
 //! A vote takes a request, the voter's decision and a reply. A [`Ballot`] records how far these
 //! got. Pre-votes, with which a server asks whether it could win, are explained in the same way.
 
-use super::context::ExplainContext;
+use super::context::{ExplainContext, reported};
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, ExtensionFact, NoReply};
 use super::past::{self, PastState};
 use super::reply::{self, Response, raft_message};
 use super::tracked_message::{MessageOutcome, TrackedMessage, between};
 use super::{Answer, Claim, Reason, removal};
-use raftbank_bank::base::{Endpoint, Map, Rule, ServerId, Term};
+use raftbank_bank::base::{Endpoint, Map, ServerId, Term};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Message, RequestVote, RequestVoteReply, Role};
 use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, Trace};
@@ -212,7 +212,7 @@ fn answered<'a>(
             arrival,
             shown_by,
             is_honest: !context.has_lied(voter),
-            compares_logs: context.is_on(Rule::ElectionRestriction),
+            rules: context.world.config().rules,
         };
         (BallotState::Granted, context.describe(fact))
     } else {
@@ -312,7 +312,7 @@ fn denial(
         arrival,
         denial,
         shown_by,
-        election_timeout_min: context.world.config().election_timeout_min,
+        rules: context.world.config().rules,
     };
     context.describe(fact).because(extension)
 }
@@ -374,21 +374,56 @@ pub(super) fn received_votes<'a>(
     term: Term,
     won: &Event,
 ) -> Option<Vec<(ServerId, &'a Event)>> {
-    let candidacy = trace.iter().rev().skip_while(|event| event.id >= won.id).find(|event| {
+    let replies = received_replies(trace, candidate, term, won.id)?;
+    let granted = replies.iter().filter(|(_, (is_granted, _))| *is_granted);
+    Some(granted.map(|(voter, (_, event))| (*voter, *event)).collect())
+}
+
+/// Whether a candidate sends a vote request of this term in an event.
+pub(crate) fn requests_votes(event: &Event, candidate: ServerId, term: Term) -> bool {
+    let EventKind::Sent(envelope) = &event.kind else { return false };
+    envelope.from == Endpoint::Server(candidate)
+        && request(envelope).is_some_and(|request| !request.pre_vote && request.term == term)
+}
+
+/// Returns whether each voter that had replied to a candidate before an event granted its vote, and
+/// the arrival of that reply. The candidate's own vote comes with its candidacy.
+pub(crate) fn received_replies(
+    trace: &Trace,
+    candidate: ServerId,
+    term: Term,
+    until: EventId,
+) -> Option<Map<ServerId, (bool, &Event)>> {
+    let candidacy = trace.iter().rev().skip_while(|event| event.id >= until).find(|event| {
         matches!(event.kind, EventKind::Server(who, Fact::BecameCandidate(in_term)) if (who, in_term) == (candidate, term))
     })?;
-    let mut answers = Map::from([(candidate, (true, candidacy))]);
-    for event in trace.after(candidacy.id).take_while(|event| event.id < won.id) {
-        if let EventKind::Arrived(envelope) = &event.kind
-            && let Endpoint::Server(voter) = envelope.from
-            && between(envelope, voter, candidate)
-            && let Some(reply) =
-                reply(envelope).filter(|reply| !reply.pre_vote && reply.term == term)
-        {
-            // Only a voter's first reply counts.
-            answers.entry(voter).or_insert((reply.granted, event));
+    let mut replies = Map::from([(candidate, (true, candidacy))]);
+    // A candidate ignores replies until its own vote is on its disk, and its requests have left.
+    let mut has_asked = false;
+    for event in trace.after(candidacy.id).take_while(|event| event.id < until) {
+        has_asked |= requests_votes(event, candidate, term);
+        match reply::arrived(event) {
+            Some((voter, to, Message::RequestVoteReply(reply)))
+                if has_asked && to == candidate && !reply.pre_vote && reply.term == term =>
+            {
+                // Only a voter's first reply counts.
+                replies.entry(voter).or_insert((reply.granted, event));
+            }
+            // Later replies no longer count.
+            _ if matches!(
+                reported(event, candidate),
+                Some(
+                    Fact::EnteredTerm(_)
+                        | Fact::BecameFollower(..)
+                        | Fact::BecamePreCandidate(_)
+                        | Fact::Recovered { .. }
+                )
+            ) =>
+            {
+                break;
+            }
+            _ => {}
         }
     }
-    let granted = answers.iter().filter(|(_, (granted, _))| *granted);
-    Some(granted.map(|(voter, (_, event))| (*voter, *event)).collect())
+    Some(replies)
 }

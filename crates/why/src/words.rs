@@ -41,6 +41,13 @@ pub(crate) fn log_end(place: Position) -> String {
     }
 }
 
+/// Spells out a number of servers.
+pub(crate) fn in_words(number: usize) -> &'static str {
+    const WORDS: [&str; 10] =
+        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    WORDS.get(number).copied().unwrap_or("many")
+}
+
 /// Names a leader: `S2, the leader of term 3`.
 pub(crate) fn leader_of(server: ServerId, term: Term) -> String {
     format!("{server}, the leader of term {term}")

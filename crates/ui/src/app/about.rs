@@ -2,6 +2,7 @@
 
 use super::help::{external_link, frame};
 use crate::model::command::Command;
+use crate::model::further_reading;
 use crate::model::selection::Panel;
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ pub(crate) fn panel(send: &Callback<Command>) -> Html {
             </p>
             <p>
                 { "Raft is the algorithm of Diego Ongaro and John Ousterhout: " }
-                <cite>{ external_link(PAPER, "https://raft.github.io/raft.pdf") }</cite>{ "." }
+                <cite>{ external_link(PAPER, further_reading::PAPER) }</cite>{ "." }
             </p>
             <h2>{ "Version and licence" }</h2>
             <p>{ concat!("Version ", env!("CARGO_PKG_VERSION"), ", under the ", env!("CARGO_PKG_LICENSE"), " licence.") }</p>

@@ -49,7 +49,8 @@ pub(crate) fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>
         let meta = event.meta_key();
         let press = Press { key: &key, ctrl, alt, meta, held: event.repeat() };
         let on_projector = Display::of(&browser::address()) == Display::Lecture;
-        if !shortcuts_enabled() {
+        // Escape is no character key, so it closes things even while the shortcuts are off.
+        if !shortcuts_enabled() && key != "Escape" {
             return;
         }
         if let Some(answer) = runtime.with(|driver| driver.controller.answer_for(press)).flatten() {
@@ -85,6 +86,29 @@ pub(crate) fn blur_after_clicks() -> [Listener; 2] {
         }
     });
     [chosen, pressed]
+}
+
+/// Closes a `<details class="popup">` as a menu closes: at Escape, or at a press elsewhere.
+pub(crate) fn close_popups() -> [Listener; 2] {
+    const OPEN: &str = "details.popup[open]";
+    let close = || {
+        let popup = browser::window().document()?.query_selector(OPEN).ok()??;
+        popup.remove_attribute("open").ok()?;
+        popup.first_element_child()
+    };
+    let escape = listen_in_phase("keydown", true, move |event| {
+        let is_escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|key| key.key() == "Escape");
+        if let Some(summary) = is_escape.then(close).flatten() {
+            event.prevent_default();
+            browser::focus_on(&summary);
+        }
+    });
+    let elsewhere = listen_in_phase("pointerdown", true, move |event| {
+        if browser::closest(&event, OPEN).is_none() {
+            close();
+        }
+    });
+    [escape, elsewhere]
 }
 
 /// Opens a file that is dropped anywhere on the page.

@@ -94,6 +94,7 @@ pub(crate) fn App() -> Html {
             let pressed = (
                 events::watch_keys(&opened, palette, find),
                 events::blur_after_clicks(),
+                events::close_popups(),
                 events::guard_double_presses(),
             );
             let dropped = events::watch_drops(&opened);

@@ -2,6 +2,8 @@
 //! controlled with the keyboard or a presentation remote.
 
 use super::main_picture;
+use crate::features::lesson::page::LessonPage;
+use crate::features::narrator::Narration;
 use crate::features::sidebar::{AnswerOption, AnswerState};
 use crate::features::timeline::component::TrackView;
 use crate::model::command::Command;
@@ -38,7 +40,9 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
                     if open_options > 0 {
                         <span><kbd>{ format!("1–{open_options}") }</kbd>{ "choose" }</span>
                     }
-                    <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
+                    if !matches!(*page.narration, Narration::Lesson(LessonPage::Summary(_))) {
+                        <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
+                    }
                     <span><kbd>{ "←" }</kbd>{ "back" }</span>
                     <span><kbd>{ "Esc" }</kbd>{ "leave" }</span>
                     <span role="status" aria-label="Saving">{ page.status.word() }</span>

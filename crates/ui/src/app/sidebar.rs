@@ -141,7 +141,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         Sidebar::Ending(_) => Html::default(),
         Sidebar::Narration => html! {
             <>
-                <NarrationView narration={narration.clone()} marking={page.marking.clone()} other_student={page.other_student.clone()} is_narrow={page.is_narrow} {send}>
+                <NarrationView narration={narration.clone()} decisions={page.decisions.clone()} marking={page.marking.clone()} other_student={page.other_student.clone()} is_narrow={page.is_narrow} {send}>
                     if narration.has_tracker() { { tracker(page, send) } }
                 </NarrationView>
                 if page.display == Display::Embed && narration.step().is_none() {
@@ -152,10 +152,14 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
     }
 }
 
+/// Renders the tracker. Below the decisions, a finished one is a line.
 fn tracker(page: &PageModel, send: &Callback<Command>) -> Html {
+    let is_line = page.decisions.is_some() && !page.tracker.is_open();
     html! {
         <>
-            <TrackerView tracker={page.tracker.clone()} pointed={page.pointed} {send} />
+            if !is_line || page.tracker.request.is_some() {
+                <TrackerView tracker={page.tracker.clone()} pointed={page.pointed} {is_line} {send} />
+            }
             if page.offers_play() { { play_offer(send) } }
         </>
     }

@@ -55,9 +55,6 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
         html! { <button {class} aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
     };
 
-    // A lesson says for itself which Raft it shows.
-    let is_as_in_paper =
-        page.settings.rules.are_as_in_paper() && shows_bank && !is_learning && !is_comparing;
     let liar = liars.first().filter(|_| shows_warnings);
     // The race, Change Raft, grading and an example have nothing of the user's bank.
     let has_status =
@@ -66,7 +63,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let offers_tour = !is_comparing && !is_changing && (is_inviting || !shows_bank);
     let class = classes!(
         "top",
-        (off > 0 || is_as_in_paper || liar.is_some()).then_some("has-warning"),
+        (off > 0 || liar.is_some()).then_some("has-warning"),
         (has_status && page.status.advice().is_some()).then_some("has-advice"),
         (has_status && page.status.is_warning()).then_some("is-unsaved"),
         is_inviting.then_some("has-invitation"),
@@ -89,11 +86,6 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
             if off > 0 {
                 <button class="off" onclick={press(send, Command::Show(Some(Panel::Rules)))}>
                     { format!("{} {} off", count(off, "rule"), plural(off, "is", "are")) }
-                </button>
-            }
-            if is_as_in_paper {
-                <button class="off paper" title="No pre-vote and no check-quorum. Settings has the way back." onclick={press(send, Command::Show(Some(Panel::Rules)))}>
-                    { "Raft as in the paper" }
                 </button>
             }
             if let Some(liar) = liar {

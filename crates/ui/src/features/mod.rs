@@ -7,6 +7,7 @@ pub(crate) mod branches;
 pub(crate) mod chain_strip;
 pub(crate) mod clients;
 pub(crate) mod compare;
+pub(crate) mod decisions;
 pub mod diagram;
 pub(crate) mod hand_in;
 pub(crate) mod inspector;

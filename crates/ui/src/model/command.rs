@@ -15,7 +15,7 @@ pub(crate) use server_menu::ServerMenuCommand;
 pub(crate) use settings::SettingsCommand;
 
 use super::selection::{Pane, Panel, Selection};
-use super::shortcuts::Shortcut;
+use super::shortcuts::{Shortcut, Stride};
 use crate::model::hand_in::{Delivery, HandInCommand, WorkbookCommand};
 use crate::model::share_options::ShareEdit;
 use crate::model::strip::StripCommand;
@@ -40,8 +40,8 @@ pub(crate) enum Command {
     /// Handles a keyboard shortcut, with the server whose number was pressed, if any.
     Shortcut(Shortcut, Option<ServerId>),
     Play(bool),
-    /// Runs up to the next event, and pauses.
-    Step,
+    /// Runs up to the next decision or event, and pauses.
+    Step(Stride),
     /// Plays up to the next event on the timeline. Sent again meanwhile, it skips there.
     PlayToNextMark,
     Travel(Travel),
@@ -163,6 +163,8 @@ pub(crate) enum Command {
     Resized,
     /// Prepares and makes the attack that *Your attacks* offers next.
     NextAttack,
+    /// Leaves the guide's unsaved bank for the step before.
+    PreviousAttack,
     /// Shows the alarm again that was closed, or that gave way to a newer action.
     ShowAlarm,
     Settings(SettingsCommand),
@@ -208,8 +210,10 @@ pub(crate) enum SearchTab {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Travel {
     To(Time),
-    /// Seeks to just before the last event.
-    StepBack,
+    /// Seeks to just after this many steps and actions.
+    ToTurn(u64),
+    /// Seeks to the previous decision, or to just before the last event.
+    StepBack(Stride),
     /// Seeks to the previous event on the timeline.
     PreviousMark,
     /// Seeks to the next event on the timeline, or to the end if there is none.
@@ -257,8 +261,8 @@ impl From<Seek> for Command {
         Self::Travel(match seek {
             Seek::To(time) => Travel::To(time),
             Seek::End => Travel::Now,
-            Seek::StepBack => Travel::StepBack,
-            Seek::Step => return Self::Step,
+            Seek::StepBack => Travel::StepBack(Stride::Event),
+            Seek::Step => return Self::Step(Stride::Event),
             Seek::PreviousMark => Travel::PreviousMark,
             Seek::NextMark => Travel::NextMark,
         })

@@ -3,6 +3,8 @@
 pub mod command;
 pub(crate) mod double_press;
 pub mod drafts;
+pub(crate) mod explanation;
+pub(crate) mod further_reading;
 pub(crate) mod hand_in;
 pub(crate) mod holds;
 pub(crate) mod pointer;

@@ -1,11 +1,12 @@
 //! Pointing: a sentence marks a few of its words, and the picture rings the thing that they name.
 //!
-//! The guide and the tour each say what their sentence points at. The diagram, the blockchain strip
+//! A decision, the guide and the tour each say what their sentence points at. The diagram, the blockchain strip
 //! and the tracker each know how to draw their own [`Target`]s, and keep one in the picture even
 //! where they would drop it for lack of room.
 
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Index, ServerId, Term};
+use raftbank_why::decision::Subject;
 
 /// The words of a sentence that are marked, and the thing that they name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +29,8 @@ pub(crate) enum Target {
     Disks,
     /// A block's card, and its copies on the disks.
     Block(Index, Term),
+    /// One server's block at an index, on its disk.
+    Copy(ServerId, Index),
     /// The hash on a block's card, and where the next card repeats it.
     Hash(Index),
     /// The nonce on a block's card, with the difficulty that it must meet.
@@ -49,9 +52,24 @@ impl Pointer {
     /// Splits a text into what comes before its marked words, those words, and the rest. Returns `None`
     /// if the text lacks them.
     pub(crate) fn split<'a>(&self, text: &'a str) -> Option<[&'a str; 3]> {
-        let start = text.find(&self.words)?;
+        // The words `block 2` are not those of `block 25`.
+        let is_whole =
+            |start: &usize| !text[start + self.words.len()..].starts_with(char::is_numeric);
+        let start = text.match_indices(&self.words).map(|(start, _)| start).find(is_whole)?;
         let end = start + self.words.len();
         Some([&text[..start], &text[start..end], &text[end..]])
+    }
+}
+
+impl From<Subject> for Target {
+    fn from(subject: Subject) -> Self {
+        match subject {
+            Subject::Server(server) => Self::Server(server),
+            Subject::Disk(server) => Self::Disk(server),
+            Subject::Block(index, term) => Self::Block(index, term),
+            Subject::Copy(server, index) => Self::Copy(server, index),
+            Subject::Client(client) => Self::Balance(client),
+        }
     }
 }
 
@@ -76,7 +94,10 @@ impl Target {
     /// Returns the index of the block that must stay in view, if it is about one.
     pub(crate) fn index(self) -> Option<Index> {
         match self {
-            Self::Block(index, _) | Self::Hash(index) | Self::Nonce(index) => Some(index),
+            Self::Block(index, _)
+            | Self::Copy(_, index)
+            | Self::Hash(index)
+            | Self::Nonce(index) => Some(index),
             _ => None,
         }
     }

@@ -10,6 +10,7 @@ use super::workspace;
 use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Endpoint, Index, MessageId, ServerId, Time};
+use raftbank_bank::client::RequestState;
 use raftbank_sim::check::Property;
 use raftbank_why::Question;
 use std::rc::Rc;
@@ -150,6 +151,8 @@ pub struct Emphasis {
     pub is_without_terms: bool,
     /// The copy of the chain that the user is tampering with, once it differs from the real one.
     pub tampered: Option<Rc<TamperedCopy>>,
+    /// The last replies that the clients had before a reload, newest first.
+    pub told: Rc<[RequestState]>,
 }
 
 impl Emphasis {

@@ -43,7 +43,7 @@ pub(crate) enum Verb {
     Join(Vec<ServerId>),
     TakeLead,
     HandOver,
-    StartElection,
+    TimeOut,
     ShutDown,
     Snapshot,
     /// Changes its membership, in these words.
@@ -66,7 +66,7 @@ impl Verb {
             Self::Join(group) => return format!("Join {}", raftbank_text::list(group)),
             Self::TakeLead => "Transfer leadership here",
             Self::HandOver => "Transfer leadership",
-            Self::StartElection => "Start an election",
+            Self::TimeOut => "Time out now",
             Self::ShutDown => "Shut down",
             Self::Snapshot => "Take a snapshot",
             Self::Membership(words) => words,
@@ -142,6 +142,7 @@ fn candidates(world: &World, view: &ClusterView, server: ServerId) -> Vec<Candid
     let has_new_blocks = node.server().is_some_and(|running| running.applied() > running.base());
     let [first_change, second_change] = membership(world, server);
     let others = [
+        node.server().is_some_and(has_timer).then_some((Verb::TimeOut, Action::Nudge { server })),
         node.server().and_then(|running| leadership(world, running)),
         Some((Verb::ShutDown, Action::Stop { server })),
         has_new_blocks.then_some((Verb::Snapshot, Action::Snapshot { server })),
@@ -192,6 +193,11 @@ fn restores_everything(world: &World, actions: &[Action]) -> bool {
         })
 }
 
+/// Whether a server has an election timer. A leader has none, nor one that may not campaign.
+fn has_timer(server: &Server) -> bool {
+    server.raft().election_timer().is_some()
+}
+
 fn disk_speed(world: &World, id: ServerId) -> (Verb, Action) {
     let usual = world.config().disk_sync;
     if world.disk_sync(id) == usual {
@@ -211,14 +217,7 @@ fn leadership(world: &World, server: &Server) -> Option<(Verb, Action)> {
     }
     let hand_to = |to: ServerId| Action::TransferLeadership { to };
     if server.raft().role() != Role::Leader {
-        let lead = (Verb::TakeLead, hand_to(id));
-        let campaign = (Verb::StartElection, Action::Nudge { server: id });
-        let is_voter = server.raft().membership().is_voter(id);
-        return if leader(world, Needs::Role).is_some() {
-            Some(lead)
-        } else {
-            is_voter.then_some(campaign)
-        };
+        return leader(world, Needs::Role).map(|_| (Verb::TakeLead, hand_to(id)));
     }
 
     // A leader hands over to the reachable voter whose log matches its own furthest.

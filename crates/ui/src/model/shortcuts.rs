@@ -10,8 +10,8 @@ use raftbank_bank::base::ServerId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Shortcut {
     PlayOrPause,
-    Step,
-    StepBack,
+    Step(Stride),
+    StepBack(Stride),
     PreviousMark,
     NextMark,
     Now,
@@ -39,6 +39,14 @@ pub(crate) enum Shortcut {
     Back,
 }
 
+/// The length of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stride {
+    /// To a decision. A lesson and Compare show none, and go by events.
+    Decision,
+    Event,
+}
+
 impl Shortcut {
     /// Whether it is one that presents. The others would take a question off the projector, and a remote
     /// has keys such as `b` and `.` for blanking the screen.
@@ -49,7 +57,7 @@ impl Shortcut {
 
     /// Whether the shortcut repeats while its key is held. Toggles and actions on the bank do not.
     fn may_repeat(self) -> bool {
-        matches!(self, Self::Step | Self::StepBack | Self::PreviousMark | Self::NextMark)
+        matches!(self, Self::Step(_) | Self::StepBack(_) | Self::PreviousMark | Self::NextMark)
     }
 }
 
@@ -81,8 +89,10 @@ pub(crate) const GROUPS: [Group; 4] = [
         on_projector: false,
         rows: &[
             row(&[" ", "k"], Shortcut::PlayOrPause, "Play, or pause"),
-            row(&[".", "]"], Shortcut::Step, "One step forward"),
-            row(&[",", "["], Shortcut::StepBack, "One step back"),
+            row(&["."], Shortcut::Step(Stride::Decision), "Step to the next decision"),
+            row(&[","], Shortcut::StepBack(Stride::Decision), "Step back to the previous one"),
+            row(&["]"], Shortcut::Step(Stride::Event), "One event forward"),
+            row(&["["], Shortcut::StepBack(Stride::Event), "One event back"),
             row(&["n"], Shortcut::NextMark, "Next event on the timeline"),
             row(&["b"], Shortcut::PreviousMark, "Previous event on the timeline"),
             row(&["0"], Shortcut::Now, "Back to now"),
@@ -251,10 +261,10 @@ mod tests {
             (Press { meta: true, ..plain("[") }, Nothing, None),
             (ctrl("k"), Field, Some(Shortcut::Find)),
             // Where a German keyboard has the brackets.
-            (alt_gr("["), Nothing, Some(Shortcut::StepBack)),
+            (alt_gr("["), Nothing, Some(Shortcut::StepBack(Stride::Event))),
             (alt_gr("c"), Nothing, None),
             // A toggle does not repeat.
-            (held("]"), Nothing, Some(Shortcut::Step)),
+            (held("]"), Nothing, Some(Shortcut::Step(Stride::Event))),
             (held("c"), Nothing, None),
             // A presentation remote's keys work only on the projector.
             (plain("PageDown"), Nothing, None),

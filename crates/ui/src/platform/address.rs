@@ -11,6 +11,7 @@
 //! | `lesson` | the name of a lesson to open |
 //! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see `Lab` in `raftbank-tools` |
 //! | `change` | a script for Change Raft: see `link_code` in `raftbank-change` |
+//! | `handler` | with `change`, the function of the script to show |
 //! | `homework` | one student's finished lessons: see [`raftbank_scenario::Homework`] |
 //! | `compare` | the protocol to compare with, with `interval`, `confirmations` and `example`: see [`crate::features::compare::CompareOptions`] |
 //! | `race` | the attacker's percentage of the hash rate, with `confirmations` |
@@ -113,6 +114,8 @@ impl<'a> LinkTarget<'a> {
 
 pub const LAB: &str = "lab";
 pub const CHANGE: &str = "change";
+/// The key of the function at which Change Raft opens its script.
+pub const HANDLER: &str = "handler";
 pub const GRADE: &str = "grade";
 pub(crate) const HOMEWORK: &str = "homework";
 pub(crate) const COMPARE: &str = "compare";

@@ -27,7 +27,7 @@ pub(crate) fn action(text: &str) -> Result<Action, String> {
     parse_action(text).map_err(|error| sentence(&error.message))
 }
 
-/// Returns a warning if an amount exceeds the account's apparent balance.
+/// Returns a warning if an amount exceeds the balance that its client's card shows.
 pub(crate) fn warning(client: ClientId, amount: u64, balance: u64) -> Option<String> {
     (amount > balance).then(|| format!("{client} has only {balance}, so this may be refused."))
 }

@@ -37,6 +37,11 @@ pub(crate) fn format_seconds(at: Time) -> String {
     format_exact(at).trim_end_matches(" s").to_owned()
 }
 
+/// Gives a time from [`format_seconds`] its unit back, where it has lost that.
+pub(crate) fn with_unit(time: &str) -> String {
+    if time.ends_with(char::is_numeric) { format!("{time} s") } else { time.to_owned() }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -51,5 +56,7 @@ mod tests {
         assert_eq!(at(3_661_000), "1:01:01 h");
         assert_eq!(format_exact(Time::ZERO + Span::ms(59_999)), "59.999 s");
         assert_eq!(format_exact(Time::ZERO + Span::ms(3_661_007)), "61:01.007 min");
+        let spoken = |ms| with_unit(&format_seconds(Time::ZERO + Span::ms(ms)));
+        assert_eq!([1_248, 61_248].map(spoken), ["1.248 s", "1:01.248 min"]);
     }
 }

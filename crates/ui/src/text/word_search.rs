@@ -7,9 +7,9 @@ const SYNONYMS: &str = "\
     kill crash, stop crash, reboot restart, recover restart, partition cut, isolate cut, \
     disconnect cut, cut partition, cut isolate, reconnect heal, repair heal, mend heal, \
     transfer pay, send pay, send sent, paid pay, quorum majority, final committed, chain log, \
-    election vote, elect vote, elect lead, won lead, voted vote, voting vote, \
+    election vote, elect vote, elect lead, won lead, lead won, voted vote, voting vote, \
     candidate asks for votes, mine mining, mined mining, mining mined, append added, \
-    store added, copy added, persist saved, sync saved, drop lost, lose lost, \
+    append accepted, store accepted, store added, copy added, persist saved, sync saved, drop lost, lose lost, \
     duplicate doubled, tamper changed, timeout timer, retry again, resend again, reset again, \
     promise invariant, promises invariant, mend restore, film timeline, judge check, \
     doubled duplicated, candidate election, timer timeout, timeout times out, tutorial tour, \

@@ -7,9 +7,11 @@
 //! leadership transfer.
 
 use crate::Reason;
+use crate::decision::{Decision, Kind, Source, Tense};
+use crate::delivery::Checked;
 use crate::denial::Denial;
-use crate::words::{log_end, shares, timestamp, took};
-use raftbank_bank::base::{Endpoint, ServerId, Span, Term, Time};
+use crate::words::{shares, timestamp};
+use raftbank_bank::base::{Endpoint, Rules, ServerId, Term, Time};
 use raftbank_raft::RequestVote;
 use raftbank_sim::trace::{Event, EventId, StopReason};
 use raftbank_text::list;
@@ -58,8 +60,7 @@ pub(crate) enum ElectionFact<'a> {
         shown_by: Option<&'a Event>,
         /// False if the voter is Byzantine, so that its reply reveals nothing about its checks.
         is_honest: bool,
-        /// False if the election restriction (paper §5.4.1) is switched off in this run.
-        compares_logs: bool,
+        rules: Rules,
     },
     /// A voter refused the request that arrived in `arrival`.
     Denied {
@@ -69,7 +70,7 @@ pub(crate) enum ElectionFact<'a> {
         arrival: &'a Event,
         denial: Option<Denial>,
         shown_by: Option<EventId>,
-        election_timeout_min: Span,
+        rules: Rules,
     },
     /// The trace shows no reply to the request that arrived in `arrival`.
     Unanswered { voter: ServerId, arrival: &'a Event, why: NoReply<'a> },
@@ -191,47 +192,17 @@ impl ElectionFact<'_> {
             Self::Ballot { voter, candidate, request, sent, state } => {
                 Reason::new(ballot(voter, candidate, request, state)).citing([sent])
             }
-            Self::Granted {
-                voter,
-                candidate,
-                request,
-                arrival,
-                shown_by,
-                is_honest,
-                compares_logs,
-            } => {
-                let and_log = if compares_logs {
-                    format!(", and the log of {candidate} is at least as up to date as its own")
-                } else {
-                    String::new()
-                };
-                Reason::new(match (request.pre_vote, is_honest) {
-                    (true, _) => format!("{voter} says that it would vote for {candidate}."),
-                    (false, false) => {
-                        format!("{voter} granted its vote, but it has been made to lie.")
-                    }
-                    (false, true) => format!(
-                        "{voter} granted its vote: it had voted for nobody else in term \
-                         {}{and_log}.",
-                        request.term
-                    ),
-                })
-                .citing((!request.pre_vote).then_some(arrival))
-                .citing(shown_by)
+            Self::Granted { voter, candidate, request, arrival, shown_by, is_honest, rules } => {
+                let checked = if is_honest { Checked::Accepted } else { Checked::Lying };
+                let kind = Kind::Votes { candidate, request: *request, is_granted: true, checked };
+                Reason::new(vote(&Decision::vote(voter, arrival, kind, rules)))
+                    .citing((!request.pre_vote).then_some(arrival))
+                    .citing(shown_by)
             }
-            Self::Denied {
-                voter,
-                candidate,
-                request,
-                arrival,
-                denial,
-                shown_by,
-                election_timeout_min,
-            } => {
-                let why = denial.map_or("; the trace cannot tell why".to_owned(), |denial| {
-                    format!(": {}", denied(denial, candidate, request, election_timeout_min))
-                });
-                let text = format!("{voter} refused {candidate}{why}.");
+            Self::Denied { voter, candidate, request, arrival, denial, shown_by, rules } => {
+                let checked = denial.map_or(Checked::Unknown, Checked::from);
+                let kind = Kind::Votes { candidate, request: *request, is_granted: false, checked };
+                let text = vote(&Decision::vote(voter, arrival, kind, rules));
                 Reason::new(text).citing([arrival]).at(shown_by)
             }
             Self::Unanswered { voter, arrival, why } => match why {
@@ -326,34 +297,13 @@ fn ballot(
     }
 }
 
-/// Words a refusal as the clause after "S2 refused S1:". `timeout` is the minimum election timeout.
-fn denied(denial: Denial, candidate: ServerId, request: &RequestVote, timeout: Span) -> String {
-    let asked = request.term;
-    match denial {
-        Denial::StaleTerm(term) => {
-            format!("it was in term {term} already, and {candidate} in term {asked}")
-        }
-        Denial::Leads(_) => {
-            "it was the leader, and had just heard from a majority (Ongaro's dissertation, §4.2.3)"
-                .to_owned()
-        }
-        Denial::HeardLeader { leader, silence, .. } => format!(
-            "it had heard from its leader {leader} {} earlier, and supports no candidate within \
-             {} of that (Ongaro's dissertation, §4.2.3)",
-            took(silence),
-            took(timeout),
-        ),
-        Denial::VotedFor(other, _) => {
-            format!("it had voted for {other} in term {asked}, and votes once per term (§5.2)")
-        }
-        Denial::LogIsNewer(log) => format!(
-            "its own log is more up to date, by last term first and then by length. It ends at {}, \
-             that of {candidate} at {} (§5.4.1)",
-            log_end(log),
-            log_end(request.last_log),
-        ),
-        Denial::Abstains => {
-            format!("it had lost blocks, and could not be sure that {candidate} had them")
-        }
-    }
+/// Words a vote or a refusal, with the section that has its rule.
+fn vote(decision: &Decision) -> String {
+    let wording = decision.wording(Tense::Past);
+    let source = match wording.source {
+        Some(Source::Paper(section)) => format!(" (§{section})"),
+        Some(Source::Dissertation(section)) => format!(" (Ongaro's dissertation, §{section})"),
+        None => String::new(),
+    };
+    format!("{}{source}.", wording.text().trim_end_matches('.'))
 }

@@ -7,7 +7,7 @@ use super::recording::{action, arrived, reported, sent};
 use super::{CheckResult, GroundTruth};
 use crate::denial::Denial;
 use crate::facts::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger};
-use raftbank_bank::base::{Endpoint, ServerId, Set, Span, Term};
+use raftbank_bank::base::{Endpoint, Rule, ServerId, Set, Span, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::{Message, RequestVote, Role};
 use raftbank_sim::sim::Action;
@@ -128,13 +128,7 @@ impl GroundTruth<'_> {
             }
             ElectionFact::Ballot { voter, sent, state, .. } => self.ballot(voter, sent, state),
             ElectionFact::Granted {
-                voter,
-                candidate,
-                request,
-                arrival,
-                is_honest,
-                compares_logs,
-                ..
+                voter, candidate, request, arrival, is_honest, rules, ..
             } => {
                 if !is_honest {
                     return ("granted", recording.liars.contains(&voter));
@@ -147,8 +141,9 @@ impl GroundTruth<'_> {
                     || before.vote.is_none_or(|vote| vote == candidate);
                 let is_recorded =
                     request.pre_vote || recording.after(voter, arrival).vote == Some(candidate);
-                let is_true =
-                    is_free && is_recorded && (!compares_logs || request.last_log >= before.last);
+                let is_true = is_free
+                    && is_recorded
+                    && (!rules.is_on(Rule::ElectionRestriction) || request.last_log >= before.last);
                 let says_yes = self.vote_reply(arrival).is_some_and(|(_, granted)| granted);
                 ("granted", is_true && (says_yes || self.is_lie_between(arrival)))
             }
@@ -247,11 +242,13 @@ impl GroundTruth<'_> {
                 ("denied: stale term", before.term == term && request.term < term)
             }
             Some(Denial::Leads(_)) => ("denied: leads", before.role == Some(Role::Leader)),
-            Some(Denial::HeardLeader { leader, heard, silence }) => {
+            Some(Denial::HeardLeader { leader, heard }) => {
                 let is_heard = arrived(self.recording.event(heard))
                     .is_some_and(|(from, to, _)| (from, to) == (leader, voter));
-                let timeout = self.world.config().election_timeout_min;
-                let is_recent = heard < arrival.id && (Span::ZERO..timeout).contains(&silence);
+                let clock = |event: &Event| self.recording.after(voter, event).clock;
+                let silence = clock(arrival).since(clock(self.recording.event(heard)));
+                let is_recent =
+                    heard < arrival.id && silence < self.world.config().election_timeout_min;
                 ("denied: heard leader", before.leader == Some(leader) && is_heard && is_recent)
             }
             Some(Denial::VotedFor(other, _)) => (

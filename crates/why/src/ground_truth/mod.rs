@@ -7,6 +7,7 @@
 //! the counts.
 
 mod block;
+mod decision;
 mod election;
 mod extension;
 mod network;
@@ -30,6 +31,7 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use recording::Recording;
 use std::cell::RefCell;
+use std::ops::Range;
 use test_effort::{effort, on_all_cores};
 
 /// The number of runs in which every common kind of fact is stated.
@@ -78,10 +80,7 @@ impl Report {
 
 #[test]
 fn every_stated_fact_is_true() {
-    let seeds = std::env::var("WHY_SEEDS").map_or(0..effort(8, FULL_RUNS), |text| {
-        let (first, end) = text.split_once("..").expect("WHY_SEEDS is FIRST..END");
-        first.parse().expect("a seed")..end.parse().expect("a seed")
-    });
+    let seeds = seeds(effort(8, FULL_RUNS));
     let is_full = seeds.end.saturating_sub(seeds.start) >= FULL_RUNS;
     let Report { moments, questions, facts, errors } =
         on_all_cores(seeds, check_run).into_iter().fold(Report::default(), Report::merge);
@@ -109,6 +108,14 @@ fn every_stated_fact_is_true() {
     let missing: Vec<_> =
         kinds.concat().into_iter().filter(|kind| !facts.contains_key(kind)).collect();
     assert!(missing.is_empty(), "never stated: {missing:?}");
+}
+
+/// Returns the seeds in `WHY_SEEDS`, or else this many.
+fn seeds(usual: u64) -> Range<u64> {
+    std::env::var("WHY_SEEDS").map_or(0..usual, |text| {
+        let (first, end) = text.split_once("..").expect("WHY_SEEDS is FIRST..END");
+        first.parse().expect("a seed")..end.parse().expect("a seed")
+    })
 }
 
 /// Chooses the rules for a seed. The swarm itself damages disks in a quarter of the runs with

@@ -53,6 +53,8 @@ pub(super) struct State {
     pub leader: Option<ServerId>,
     pub transferee: Option<ServerId>,
     pub commit: Index,
+    /// A leader's match index for each follower.
+    pub matched: Map<ServerId, Index>,
     pub base: Index,
     pub last: Position,
     pub log: Vec<Block>,
@@ -82,6 +84,11 @@ impl State {
             leader: raft.leader(),
             transferee: raft.transferee(),
             commit: raft.commit(),
+            matched: Map::from_iter(
+                raft.membership()
+                    .all()
+                    .filter_map(|id| Some((id, raft.progress(id)?.match_index()))),
+            ),
             base: server.base(),
             last: raft.log().last(),
             log: raft.log().iter().map(|(_, block)| block.clone()).collect(),

@@ -43,9 +43,21 @@ impl ElectionWin {
             has_same_members &= !matches!(fact, Some(Fact::MembershipChanged(_)));
             matches!(fact, Some(Fact::BecameLeader(won_in)) if *won_in == term)
         })?;
-        let voters = received_votes(trace, leader, term, won)?.into_iter().map(|(voter, _)| voter);
-        let voters = voters.filter(|voter| *voter != leader).collect();
+        let voters = voters(trace, leader, term, won)?;
         Some(Self { event: won.id, voters, has_same_members, members: None })
+    }
+
+    /// Describes the election that was won in an event, as of that moment.
+    pub(crate) fn at(
+        context: &ExplainContext<'_>,
+        leader: ServerId,
+        term: Term,
+        won: &Event,
+    ) -> Option<Self> {
+        let members = past::members(context, leader, won.id);
+        let mut voters = voters(context.trace, leader, term, won)?;
+        voters.retain(|voter| members.as_ref().is_none_or(|members| members.is_voter(*voter)));
+        Some(Self { event: won.id, voters, has_same_members: true, members })
     }
 
     /// Like [`find`](Self::find), and adds the membership in which the votes were counted.
@@ -57,6 +69,12 @@ impl ElectionWin {
         let win = Self::find(context.trace, leader, term)?;
         Some(Self { members: past::members(context, leader, win.event), ..win })
     }
+}
+
+/// Returns the other servers whose votes had reached a leader when it won.
+fn voters(trace: &Trace, leader: ServerId, term: Term, won: &Event) -> Option<Set<ServerId>> {
+    let voters = received_votes(trace, leader, term, won)?.into_iter().map(|(voter, _)| voter);
+    Some(voters.filter(|voter| *voter != leader).collect())
 }
 
 /// Returns why a server started its current election or pre-vote, if the trace still shows it.

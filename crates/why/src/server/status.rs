@@ -248,11 +248,15 @@ impl Outage {
     pub fn of(down: &Down) -> Self {
         match down {
             Down::Crashed => Self::Crashed,
-            Down::Stopped(StopReason::Planned) => Self::ShutDown,
-            Down::Stopped(StopReason::DiskFull { key }) => {
-                Self::DiskFull { key: Some(key.to_string()) }
-            }
-            Down::Stopped(StopReason::Unreadable(damage)) => {
+            Down::Stopped(reason) => Self::stopped(reason),
+        }
+    }
+
+    pub(crate) fn stopped(reason: &StopReason) -> Self {
+        match reason {
+            StopReason::Planned => Self::ShutDown,
+            StopReason::DiskFull { key } => Self::DiskFull { key: Some(key.to_string()) },
+            StopReason::Unreadable(damage) => {
                 Self::Unreadable { key: Some(damage.key.to_string()) }
             }
         }

@@ -6,6 +6,7 @@
 
 use super::election::{ElectionCause, ElectionWin};
 use super::status::{Activity, Impairment, LeaderLink, MemberKind, Outage, ServerStatus};
+use crate::words::in_words;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::RepairStage;
 use raftbank_text::list;
@@ -224,23 +225,33 @@ pub fn reach_phrase(id: ServerId, reach: &Tally) -> String {
     }
 }
 
-/// Words a leader's election. The votes are counted only if the membership of that time is known,
-/// and the number of voters is named only if it is unchanged.
 fn elected(id: ServerId, win: &ElectionWin, supporters: Option<&Tally>) -> String {
     let cause = format!("{id} leads because {} voted for it.", list(&win.voters));
-    let unchanged = supporters.filter(|_| win.has_same_members).map(|tally| &tally.members);
-    let Some(members) = win.members.as_ref().or(unchanged) else { return cause };
-    let votes = Tally::of(members, |voter| voter == id || win.voters.contains(&voter));
-    let result = match votes.shares()[..] {
-        [share] if win.has_same_members => {
-            format!("made {} of {}", in_words(share.counted), in_words(share.voters))
-        }
-        _ => "was a majority".to_owned(),
-    };
-    if members.is_voter(id) {
-        format!("{cause} With its own vote, that {result}.")
-    } else {
-        format!("{cause} That {result}; its own vote did not count.")
+    win.count(id, supporters).map_or(cause.clone(), |count| format!("{cause} {count}"))
+}
+
+impl ElectionWin {
+    /// Counts the votes for the leader `id`, if the membership of that time is known. The number of
+    /// voters is named only if it is unchanged.
+    pub(crate) fn count(&self, id: ServerId, supporters: Option<&Tally>) -> Option<String> {
+        let unchanged = supporters.filter(|_| self.has_same_members).map(|tally| &tally.members);
+        let members = self.members.as_ref().or(unchanged)?;
+        let votes = Tally::of(members, |voter| voter == id || self.voters.contains(&voter));
+        let result = match votes.shares()[..] {
+            [share] if self.has_same_members => {
+                format!(
+                    "made {} of {}, a majority",
+                    in_words(share.counted),
+                    in_words(share.voters)
+                )
+            }
+            _ => "was a majority".to_owned(),
+        };
+        Some(if members.is_voter(id) {
+            format!("With its own vote, that {result}.")
+        } else {
+            format!("That {result}; its own vote did not count, since it is leaving the voters.")
+        })
     }
 }
 
@@ -298,11 +309,4 @@ fn follower(id: ServerId, leader: ServerId, link: LeaderLink, is_voter: bool) ->
 /// Turns a disk key into words: `block/3` becomes `block 3`.
 fn record_name(key: Option<&str>) -> String {
     key.map_or("a record".to_owned(), |key| key.replace('/', " "))
-}
-
-/// Spells out a number of servers.
-fn in_words(number: usize) -> &'static str {
-    const WORDS: [&str; 10] =
-        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-    WORDS.get(number).copied().unwrap_or("many")
 }

@@ -30,6 +30,7 @@ pub(crate) async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     assert_eq!(speed(page).await, "Auto");
     page.wait_patiently("every server has all payments", async || all_say(page, 130).await).await;
     assert_eq!(page.balance("Alice").await, Some(70));
+    page.button("Your attacks").click().await;
     attacks_show(page, "3 payments were recovered").await;
 }
 
@@ -40,7 +41,7 @@ pub(crate) async fn next_alone_leads_to_the_ending(page: &Page) {
     page.find("combobox", "Speed").choose("1/5 speed").await;
     for (offer, sight) in [
         ("Pay Bob 10", "Bob is paid, because"),
-        ("Crash the leader", "Bob was paid once"),
+        ("Crash the leader", "this new payment reached Bob once"),
         ("then partition the network", "The chain has forked"),
         ("Heal the network", "The fork is gone"),
         ("Cut the power", "has recovered three payments"),

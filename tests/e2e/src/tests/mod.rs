@@ -13,6 +13,7 @@ mod cleared_storage;
 mod clients;
 mod clock;
 mod compare;
+mod decisions;
 mod double_press;
 mod durability;
 mod faults;
@@ -129,6 +130,10 @@ pub(crate) const TESTS: &[Test] = tests![
     readable::overlapping_and_clipped_texts_are_noticed,
     readable::the_ring_keeps_its_places,
     readable::the_tour_waits_for_each_move,
+    decisions::an_election_by_hand_is_explained,
+    decisions::an_election_by_hand_is_explained_on_a_phone,
+    decisions::a_message_and_a_server_give_the_same_reason,
+    decisions::the_guide_stays_within_reach,
     sidebar::the_actions_keep_their_places,
     sidebar::a_reload_says_what_was_recovered,
     sidebar::every_attack_can_be_seen [Firefox, WebKit],

@@ -30,7 +30,7 @@ const MESSAGE: &str = "
     first.remove();
     return [box.x + box.width / 2, box.y + box.height / 2];";
 
-async fn tap_message(page: &Page, selector: &str) {
+pub(super) async fn tap_message(page: &Page, selector: &str) {
     let position = async || {
         let at = page.run(MESSAGE, vec![json!(selector)]).await;
         at[0].as_f64().zip(at[1].as_f64())

@@ -41,9 +41,16 @@ pub(crate) async fn the_originals_set_up_is_five_presses_and_can_be_undone(page:
     assert_eq!(set_up(page).await, before);
 }
 
-/// The trace behind *Why?* names pre-vote and leads to a bank without it, which is saved and has a way back.
+/// The first bank is the paper's Raft. With the extensions, the trace behind *Why?* names pre-vote, and
+/// leads back to a bank without it.
 pub(crate) async fn the_papers_raft_is_one_press(page: &Page) {
-    page.region("Cluster").appears().await;
+    let rules_off = async || page.state().await["safety"]["rules_off"].clone();
+    assert_eq!(rules_off().await, json!(["pre-vote", "check-quorum"]));
+    page.open_from_menu("Settings").await;
+    page.sidebar().button("Raft with extensions").click().await;
+    page.reload().await;
+    assert_eq!(rules_off().await, json!([]));
+
     let lose_majority = "for (const id of [1, 2, 3]) raftbank.act(`crash S${id}`);
                          return raftbank.run(3000)";
     page.run(lose_majority, vec![]).await;
@@ -52,14 +59,7 @@ pub(crate) async fn the_papers_raft_is_one_press(page: &Page) {
     sidebar.button("Show the trace").click().await;
     sidebar.shows("Pre-vote, an extension that the Raft paper").await;
     sidebar.button("Start again with Raft as in the paper").click().await;
-    page.button("Raft as in the paper").appears().await;
-
-    page.reload().await;
-    page.button("Raft as in the paper").click().await;
-    assert_eq!(page.state().await["safety"]["rules_off"], json!(["pre-vote", "check-quorum"]));
-    sidebar.button("Raft with extensions").click().await;
-    sidebar.button("Raft as in the paper").appears().await;
-    assert_eq!(page.state().await["safety"]["rules_off"], json!([]));
+    page.wait_until("the extensions are off", async || rules_off().await != json!([])).await;
 }
 
 pub(crate) async fn saved_state_and_logs_are_two_presses_away(page: &Page) {

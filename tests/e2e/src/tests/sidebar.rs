@@ -61,6 +61,7 @@ pub(crate) async fn a_reload_says_what_was_recovered(page: &Page) {
         .await;
     sidebar.shows("The chain was recovered up to block").await;
     let attacks = page.region("Your attacks");
+    attacks.button("Your attacks").click().await;
     attacks.shows("1 payment was recovered from the disks.").await;
     attacks.shows("3 survived, no money lost").await;
     page.reload().await;
@@ -70,9 +71,8 @@ pub(crate) async fn a_reload_says_what_was_recovered(page: &Page) {
         .await;
 }
 
-/// The list has the newest rows that fit, and says how many more a press shows.
+/// The attacks are one line, and a press shows them all.
 pub(crate) async fn every_attack_can_be_seen(page: &Page) {
-    // No window lists so many unasked.
     const ATTACKS: u64 = 10;
     const ROWS_SEEN: &str = "return [...document.querySelectorAll('.attacks li')]
         .filter((row) => row.offsetHeight > 0).length";
@@ -83,16 +83,12 @@ pub(crate) async fn every_attack_can_be_seen(page: &Page) {
         run_ms(page, 1_500).await;
         page.run("raftbank.act('restart S1')", vec![]).await;
     }
-    let attacks = page.region("Your attacks");
     let rows_seen = async || page.run(ROWS_SEEN, vec![]).await.as_u64().unwrap();
-    let offer = async || {
-        let more = attacks.button(&format!("{} more", ATTACKS - rows_seen().await));
-        more.exists().await.then_some(more)
-    };
-    page.wait_for("the hidden rows are offered", offer).await.click().await;
-    page.wait_until("all rows are shown", async || rows_seen().await == ATTACKS).await;
-    attacks.button("Fewer").click().await;
-    page.wait_until("the oldest rows are hidden", async || rows_seen().await < ATTACKS).await;
+    for rows in [ATTACKS, 0] {
+        page.region("Your attacks").button("Your attacks").click().await;
+        page.wait_until(&format!("{rows} rows are shown"), async || rows_seen().await == rows)
+            .await;
+    }
 }
 
 pub(crate) async fn every_attack_can_be_seen_on_a_phone(page: &Page) {

@@ -59,17 +59,24 @@ fn sent(log: &Log, position: usize) -> Option<(Server, MessageKind)> {
         (_, Some(Detail::Straggler)) => return None,
         (EventKind::Sent(message), _) => message,
         (_, Some(Detail::PreVoteRequest { to })) => return Some((to, MessageKind::VoteRequest)),
-        (_, Some(Detail::PreVoteAnswer { to, .. })) => return Some((to?, MessageKind::VoteReply)),
+        (_, Some(Detail::PreVoteAnswer { to, refusal: None })) => {
+            return Some((to?, MessageKind::VoteGranted));
+        }
+        (_, Some(Detail::PreVoteAnswer { to, .. })) => {
+            return Some((to?, MessageKind::VoteRefused));
+        }
         _ => return None,
     };
     let term = Term(message.content.term().into());
     let kind = match message.content {
         Content::Vote { .. } => MessageKind::VoteRequest,
-        Content::Grant { .. } | Content::Deny { .. } => MessageKind::VoteReply,
+        Content::Grant { .. } => MessageKind::VoteGranted,
+        Content::Deny { .. } => MessageKind::VoteRefused,
         Content::Append { is_heartbeat: true, .. } | Content::Other => MessageKind::Heartbeat,
         Content::Append { index, .. } => MessageKind::Entries(term, Index(index)),
         Content::Ack { index: 1.., .. } => MessageKind::Stored(term),
-        Content::Ack { .. } | Content::Reject { .. } => MessageKind::HeartbeatReply,
+        Content::Ack { .. } => MessageKind::HeartbeatReply,
+        Content::Reject { .. } => MessageKind::Rejection,
     };
     Some((message.peer, kind))
 }

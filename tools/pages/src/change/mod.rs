@@ -20,7 +20,7 @@ use raftbank_change::{
     script_of_link,
 };
 use raftbank_input::{Fragment, repair_fragment};
-use raftbank_ui::platform::address::CHANGE;
+use raftbank_ui::platform::address::{CHANGE, HANDLER};
 use raftbank_ui::platform::work::WorkStore;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -85,8 +85,16 @@ impl Experiment {
                 let bad_link = Some(format!("This link can’t be opened: {reason}."));
                 Self { phase: Phase::Unchanged { bad_link }, ..Self::of(FIGURE_2, false) }
             }
+            // A decision's rule is shown as Raft has it, and not as the visitor has changed it.
+            None if Fragment::new(&fragment).get(HANDLER).is_some() => Self::of(FIGURE_2, false),
             None => Self::of(drafts.last().as_deref().unwrap_or(FIGURE_2), true),
         }
+    }
+
+    /// Returns the line of the function that a URL fragment names, if the script has it.
+    fn handler_line(&self, fragment: &str) -> Option<usize> {
+        let start = format!("fn {}(", Fragment::new(fragment).get(HANDLER)?);
+        self.script.lines().position(|line| line.starts_with(&start)).map(|before| before + 1)
     }
 
     fn of(script: &str, is_own: bool) -> Self {

@@ -41,15 +41,19 @@ pub fn message_kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet
             {
                 MessageKind::Stored(reply.term)
             }
-            _ => MessageKind::HeartbeatReply,
+            AppendOutcome::Accepted { .. } => MessageKind::HeartbeatReply,
+            AppendOutcome::Rejected { .. } | AppendOutcome::Stale => MessageKind::Rejection,
         },
+        Packet::Raft(Message::RequestVoteReply(reply), _) if !reply.granted => {
+            MessageKind::VoteRefused
+        }
         Packet::Raft(Message::InstallSnapshotReply(_), _) => MessageKind::HeartbeatReply,
         // For all other packets, the kind decides and the content does not matter.
         _ => match packet.kind() {
             PacketKind::VoteRequest | PacketKind::PreVoteRequest | PacketKind::TimeoutNow => {
                 MessageKind::VoteRequest
             }
-            PacketKind::VoteReply | PacketKind::PreVoteReply => MessageKind::VoteReply,
+            PacketKind::VoteReply | PacketKind::PreVoteReply => MessageKind::VoteGranted,
             PacketKind::Request | PacketKind::Relay => MessageKind::ClientRequest,
             PacketKind::Reply => MessageKind::ClientReply,
             PacketKind::ReadIndexReply => MessageKind::HeartbeatReply,

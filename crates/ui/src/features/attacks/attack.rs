@@ -4,6 +4,7 @@
 //! server, edits its disk and restarts it. An attack is described from its click and from the
 //! [`Circumstances`] that were recorded with it, so nothing that happens later changes its row.
 
+use super::Attacker;
 use crate::model::queries::faults;
 use crate::model::standing::BankChain;
 use crate::text::prose::{block, count_in_words, names};
@@ -41,6 +42,20 @@ pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
         }
     }
     attacks
+}
+
+/// Describes the attack that has the action at this position, and returns the position of its first.
+pub(crate) fn describe_attack(
+    branches: &Branches,
+    position: usize,
+    attacker: Attacker,
+) -> Option<(usize, String)> {
+    let simulation = branches.shown();
+    // Requests are many, and have no circumstances.
+    simulation.world().circumstances(position)?;
+    let positions = list(simulation).into_iter().find(|attack| attack.contains(&position))?;
+    let (first, attack) = (positions.start, Attack::of(branches, positions));
+    Some((first, attack.description(attacker.name(), BankChain::of(simulation))))
 }
 
 fn circumstances(world: &World, fault: usize) -> &Circumstances {

@@ -29,6 +29,7 @@ mod sequence;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub(crate) use attack::describe_attack;
 pub(crate) use definition::{Kind, SEQUENCE};
 pub(crate) use ending::Ending;
 pub(crate) use finding::{Finding, Outcome};
@@ -41,10 +42,12 @@ pub(crate) use sequence::Sequence;
 
 use crate::features::sidebar::announce;
 use judge::{Judge, Scope};
+use raftbank_bank::client::RequestState;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventId;
 use reload::{Before, Note};
+use std::rc::Rc;
 
 /// The number of results that are remembered as announced.
 const HEARD_MAX: usize = 32;
@@ -57,6 +60,9 @@ pub(crate) struct Campaign {
     pub plan: Option<Plan>,
     /// The guide, while it has the headline.
     pub guide: Option<Guide>,
+    pub transcript: guide::Transcript,
+    /// The last reply that each client got before the reload that began this run.
+    pub told: Rc<[RequestState]>,
     judge: Judge,
     /// The attacks before this run began.
     earlier: Score,
@@ -78,6 +84,12 @@ pub(crate) enum Attacker {
     Unknown,
 }
 
+impl Attacker {
+    pub(crate) fn name(self) -> &'static str {
+        if self == Self::Visitor { "You" } else { "Somebody" }
+    }
+}
+
 /// The view model of the region.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Panel {
@@ -85,12 +97,13 @@ pub(crate) struct Panel {
     pub score: Score,
     pub next: Option<Next>,
     pub extent: Extent,
+    /// Whether the money was lost in the guide's step before, which this step must not seem to repeat.
+    pub is_loss_past: bool,
 }
 
 /// The part of the list for which the sidebar has room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Extent {
-    List,
     NewestRow,
     /// One line with the count, which opens the list.
     CountOnly,
@@ -99,17 +112,23 @@ pub(crate) enum Extent {
 impl Campaign {
     /// Continues from the [`note`](Self::note) of the page before, if that is about this bank.
     pub(crate) fn after_reload(note: &str, world: &World) -> Self {
-        let Some(Note { score, before, progress, .. }) = Note::read(note, world) else {
+        let Some(Note { score, before, progress, told, .. }) = Note::read(note, world) else {
             return Self::default();
         };
-        let sequence = progress.unwrap_or_default();
-        Self { earlier: score, before_reload: Some(before), sequence, ..Self::default() }
+        let sequence = progress.unwrap_or_default().after_reload();
+        let told = told.into_iter().map(reload::answered).collect();
+        Self { earlier: score, before_reload: Some(before), sequence, told, ..Self::default() }
     }
 
     /// Writes down what a reload would forget. Returns `None` for a bank that nobody has used.
     pub(crate) fn note(&self, simulation: &Simulation) -> Option<String> {
-        let is_used = !self.live.rows.is_empty() || result::has_payments(simulation);
-        is_used.then(|| Note::write(self.live.clone().closed(), self.sequence.clone(), simulation))
+        let told = reload::last_replies(simulation.world(), &self.told);
+        let is_used = !self.live.rows.is_empty()
+            || result::has_payments(simulation)
+            || !told.is_empty()
+            || self.sequence.is_in_step();
+        let score = self.live.clone().closed();
+        is_used.then(|| Note::write(score, self.sequence.clone(), told, simulation))
     }
 
     /// Returns the campaign of a sandbox, which continues this one's count.
@@ -148,16 +167,12 @@ impl Campaign {
             }
             start.add(&[&row]);
             if row.outcome() != Outcome::Open {
-                self.sequence.record_reload(row);
                 self.earlier = start.clone();
                 self.before_reload = None;
             }
         }
-        let scope = Scope {
-            subject: if attacker == Attacker::Visitor { "You" } else { "Somebody" },
-            sandbox,
-            elsewhere: self.sequence.rows_elsewhere(),
-        };
+        let scope =
+            Scope { subject: attacker.name(), sandbox, elsewhere: self.sequence.rows_elsewhere() };
         self.score = self.judge.score(start, branches, &scope);
         if branches.is_live_now() {
             self.live = self.score.clone();
@@ -218,6 +233,12 @@ impl Campaign {
             Attacker::Unknown if self.score.rows.is_empty() => return None,
             Attacker::Unknown => "Attacks in this run",
         };
-        Some(Panel { title, score: self.score.clone(), next: None, extent: Extent::List })
+        Some(Panel {
+            title,
+            score: self.score.clone(),
+            next: None,
+            extent: Extent::CountOnly,
+            is_loss_past: false,
+        })
     }
 }

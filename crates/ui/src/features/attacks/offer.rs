@@ -13,6 +13,8 @@ pub(crate) struct Next {
     pub step: Option<Kind>,
     /// The words after "Next", and their command. `None` while a step is under way.
     pub offer: Option<(String, Command)>,
+    /// The words of the one line that stands for the button, once the visitor has left the guide.
+    pub link: Option<String>,
 }
 
 impl Next {
@@ -20,7 +22,7 @@ impl Next {
     pub(crate) fn of(sequence: &Sequence, own: &Simulation, shown: &World) -> Self {
         let Some(kind) = sequence.next(own, shown) else {
             let offer = Some(("See all results".to_owned(), Command::NextAttack));
-            return Self { step: None, offer };
+            return Self { step: None, offer, link: None };
         };
         let attack = (kind.definition().offer)(own.world());
         let sandbox = Sandbox::needed(kind, own, sequence);
@@ -31,12 +33,23 @@ impl Next {
             [Action::Restart { server }] => format!("Restart {server}, then {attack}"),
             _ => format!("End the faults, then {attack}"),
         };
-        Self { step: Some(kind), offer: Some((label, Command::NextAttack)) }
+        Self { step: Some(kind), offer: Some((label, Command::NextAttack)), link: None }
     }
 
     pub(crate) fn during(plan: &Plan, is_paused: bool) -> Self {
         let offer = is_paused.then(|| ("Continue".to_owned(), Command::Play(true)));
-        Self { step: Some(plan.kind), offer }
+        Self { step: Some(plan.kind), offer, link: None }
+    }
+
+    /// Shrinks the button to one line.
+    pub(crate) fn into_link(self) -> Self {
+        let link = self.offer.as_ref().map(|(label, command)| match self.step {
+            _ if *command != Command::NextAttack => label.clone(),
+            Some(Kind::Payment) => "Start the guide".to_owned(),
+            Some(step) => format!("Continue the guide, at step {}", step.number()),
+            None => "See the guide’s results".to_owned(),
+        });
+        Self { link, ..self }
     }
 
     /// Offers the way back instead, if the past or another branch is shown. No attack is made there.
@@ -55,8 +68,14 @@ impl Next {
 
 impl Kind {
     /// Returns its place in the sequence, from 1.
-    pub(super) fn number(self) -> usize {
+    pub(crate) fn number(self) -> usize {
         1 + SEQUENCE.iter().take_while(|part| **part != self).count()
+    }
+
+    /// Returns the step before it, but never the heal, which shows nothing without its partition.
+    pub(crate) fn previous(self) -> Option<Self> {
+        let mut earlier = SEQUENCE[..self.number() - 1].iter().rev().copied();
+        earlier.find(|kind| *kind != Self::Heal)
     }
 
     pub(crate) fn count(self) -> String {

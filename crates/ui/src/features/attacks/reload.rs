@@ -1,7 +1,7 @@
 //! A reload of the page, which counts as a power cut.
 //!
 //! The bank restarts from its disks as a new run, which has neither the old actions nor the clients'
-//! answers. So a note carries the score across, with the balances that the bank must recover.
+//! answers. So a note carries the score and the last answers across, with the balances that the bank must recover.
 
 use super::Sequence;
 use super::finding::Finding;
@@ -9,7 +9,9 @@ use super::result::{is_answered, recovered};
 use super::score::{Row, Score};
 use crate::legacy;
 use crate::model::standing::{self, Needs};
+use raftbank_bank::bank::{Request, Verdict};
 use raftbank_bank::base::{Identity, Index, Time};
+use raftbank_bank::client::{Client, RequestState, Status};
 use raftbank_sim::check::Balances;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Simulation, World};
@@ -28,6 +30,9 @@ pub(crate) struct Note {
     pub before: Before,
     /// Releases up to 0.6.0 had other fields for this.
     pub progress: Option<Sequence>,
+    /// The last answered request of each client, which the client itself does not save.
+    #[serde(default)]
+    pub told: Vec<(Request, Verdict)>,
 }
 
 /// The last committed block before the power cut, and the balances after it.
@@ -38,11 +43,16 @@ pub(crate) struct Before {
 }
 
 impl Note {
-    pub(crate) fn write(score: Score, sequence: Sequence, simulation: &Simulation) -> String {
+    pub(crate) fn write(
+        score: Score,
+        sequence: Sequence,
+        told: Vec<(Request, Verdict)>,
+        simulation: &Simulation,
+    ) -> String {
         let committed = simulation.checkers().committed();
         let before = Before { height: committed.height(), balances: amounts(committed.balances()) };
         let bank = simulation.world().config().rules.identity;
-        serde_json::to_string(&Self { bank, score, before, progress: Some(sequence) })
+        serde_json::to_string(&Self { bank, score, before, progress: Some(sequence), told })
             .unwrap_or_default()
     }
 
@@ -87,6 +97,25 @@ impl Before {
             None => recovered(Time::ZERO, branches).unwrap_or(Finding::NoLoss),
         })
     }
+}
+
+/// Returns each client's last answered request, or else the one that it had `earlier`.
+pub(super) fn last_replies(world: &World, earlier: &[RequestState]) -> Vec<(Request, Verdict)> {
+    let last = |client: &Client| {
+        let before = earlier.iter().filter(|state| state.request.id.client == client.id());
+        before.chain(client.requests()).rev().find_map(|state| match state.status {
+            Status::Done { verdict, .. } => Some((state.request, verdict)),
+            Status::Pending => None,
+        })
+    };
+    world.clients().filter_map(last).collect()
+}
+
+/// Restores a request that was answered before this run began.
+pub(super) fn answered((request, verdict): (Request, Verdict)) -> RequestState {
+    let status = Status::Done { verdict, at: Time::ZERO };
+    let submitted_at = Time::ZERO;
+    RequestState { request, via: None, submitted_at, attempts: 1, last_target: None, status }
 }
 
 fn amounts(balances: &Balances) -> Vec<u64> {

@@ -75,6 +75,11 @@ impl Sandbox {
         }
     }
 
+    /// Returns the attack that it was opened for.
+    pub(crate) fn kind(self) -> Option<Kind> {
+        self.kind
+    }
+
     pub(super) fn is_substitute(self) -> bool {
         matches!(self.source, Source::Substitute(_))
     }
@@ -126,8 +131,9 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
     obstacles.into_iter().find_map(|(applies, reason)| applies.then_some(reason))
 }
 
-/// Starts a bank with the default settings, and gives it a second to elect a leader.
+/// Starts a bank with Raft as in the paper, and gives it a second to elect a leader.
 fn example(rules: Rules) -> History {
+    let rules = rules.without_extensions();
     let simulation =
         Simulation::new(Config { rules, ..Config::default() }, EXAMPLE_SEED, Disks::default());
     let mut history = History::new(simulation.expect("the default settings are valid"));

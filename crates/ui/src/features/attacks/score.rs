@@ -100,6 +100,10 @@ impl Score {
         }
     }
 
+    pub(crate) fn has_lost_only_elsewhere(&self) -> bool {
+        self.outcome() == Outcome::Lost && !self.has_lost
+    }
+
     /// Returns the outcome that matters most. This bank's go before those of unsaved banks.
     pub(crate) fn outcome(&self) -> Outcome {
         if self.open > 0 && !self.has_lost {

@@ -12,6 +12,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Sequence {
     finished: Vec<Finished>,
+    /// The step that *Next* has begun, until it has been explained to its end.
+    #[serde(default)]
+    unfinished: Option<Kind>,
     /// Whether a plan has waited in vain for the visitor's bank.
     #[serde(skip)]
     pub has_stalled: bool,
@@ -39,12 +42,13 @@ impl Sequence {
     /// means the ending.
     pub(crate) fn next(&self, own: &Simulation, shown: &World) -> Option<Kind> {
         let mut requests = own.world().clients().flat_map(|client| client.requests());
-        let needs_payment = self.finished.is_empty()
-            && !self.has_stalled
-            && own.world().nodes().all(|(id, _)| may_be_whole(own.world(), id))
-            && pay(own.world()).is_some()
+        let is_unused = self.finished.is_empty()
             && requests.all(|state| state.request.operation == Operation::Balance)
             && !has_payments(own);
+        let needs_payment = (is_unused || self.unfinished == Some(Kind::Payment))
+            && !self.has_stalled
+            && own.world().nodes().all(|(id, _)| may_be_whole(own.world(), id))
+            && pay(own.world()).is_some();
         match self.next_attack() {
             _ if needs_payment => Some(Kind::Payment),
             // The visitor or a reload may have healed the network already.
@@ -76,11 +80,34 @@ impl Sequence {
         is_first
     }
 
-    /// Takes a reload for the power cut, if that is on offer. An earlier one may be an accident.
-    pub(super) fn record_reload(&mut self, row: Row) {
-        if self.next_attack() == Some(Kind::PowerCut) {
-            self.record(Kind::PowerCut, row, None);
+    /// Notes that *Next* has begun a step. The heal belongs to the partition, whose fork it ends.
+    pub(crate) fn begin(&mut self, kind: Kind) {
+        if kind != Kind::Heal {
+            self.unfinished = Some(kind);
         }
+    }
+
+    pub(crate) fn end(&mut self, kind: Kind) {
+        if kind != Kind::Partition {
+            self.unfinished = None;
+        }
+    }
+
+    pub(super) fn is_in_step(&self) -> bool {
+        self.unfinished.is_some()
+    }
+
+    /// Offers the step again that a reload has cut short, so that none is passed over unexplained.
+    pub(super) fn after_reload(mut self) -> Self {
+        let unfinished = self.unfinished;
+        self.finished.retain(|done| Some(done.kind) != unfinished);
+        self
+    }
+
+    /// Forgets the results of the step with this number and of all later ones.
+    pub(crate) fn forget_from(&mut self, number: usize) {
+        self.finished.retain(|done| done.kind.number() < number);
+        self.unfinished = None;
     }
 
     /// Returns the rows that sandboxes add to the list of the visitor's own run, each with its turn there.

@@ -69,7 +69,7 @@ pub(crate) fn panel(list: &BankList, context: &Context, send: &Callback<Command>
                 <p class="notice banks-notice" role="alert">{ *notice }</p>
             }
             <ul class="banks" aria-label="Your banks">
-                { for list.rows.iter().map(|row| html! { <BankRow key={row.id.0.clone()} row={row.clone()} {send} /> }) }
+                { for list.rows.iter().map(|row| html! { <BankRow key={row.id.0.clone()} row={row.clone()} can_change={list.can_change} {send} /> }) }
             </ul>
         </>
     }
@@ -78,6 +78,7 @@ pub(crate) fn panel(list: &BankList, context: &Context, send: &Callback<Command>
 #[derive(Properties, PartialEq)]
 struct RowProps {
     row: Row,
+    can_change: bool,
     send: Callback<Command>,
 }
 
@@ -92,7 +93,7 @@ enum Mode {
 /// One bank in the list. Its buttons give way to a form for renaming, or a question for deleting.
 #[component]
 fn BankRow(props: &RowProps) -> Html {
-    let RowProps { row, send } = props;
+    let RowProps { row, can_change, send } = props;
 
     // The mode is `None` until a button is used, so that opening the list does not move the focus.
     let mode = use_state_eq(|| None::<Mode>);
@@ -138,9 +139,9 @@ fn BankRow(props: &RowProps) -> Html {
                     } else {
                         { button("Open", send_and_refocus(BanksCommand::Open(row.id.clone()))) }
                     }
-                    { button("Rename", rename) }
+                    if *can_change { { button("Rename", rename) } }
                     { button("Download", press(send, Command::Banks(BanksCommand::Download(row.id.clone())))) }
-                    { button("Delete", change_to(Mode::Deleting)) }
+                    if *can_change { { button("Delete", change_to(Mode::Deleting)) } }
                 </p>
             }
         }

@@ -2,6 +2,7 @@
 //! opens none of them.
 
 use crate::model::command::BankId;
+use crate::model::queries::rules::missing;
 use crate::model::standing::BankChain;
 use crate::model::standing::repair::is_ruined;
 use raftbank_bank::bank::Outcome;
@@ -87,7 +88,7 @@ impl Entry {
         let before = self.clone();
         let config = simulation.world().config();
         self.servers = config.servers;
-        self.rules_off = config.rules.off().count();
+        self.rules_off = missing(config.rules).count();
         self.is_as_in_paper = config.rules.are_as_in_paper();
         self.balances =
             chain.balances().iter().map(|(account, held)| (account.to_string(), *held)).collect();

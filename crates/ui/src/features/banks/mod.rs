@@ -36,6 +36,8 @@ pub(crate) struct Listing {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct BankList {
     pub rows: Vec<Row>,
+    /// Whether a bank can be renamed or deleted in this tab.
+    pub can_change: bool,
     /// The warning above the rows.
     pub problem: Option<String>,
 }
@@ -95,7 +97,11 @@ impl BankList {
             }
             row
         };
-        Self { rows: listing.entries.iter().map(row).collect(), problem: listing.problem }
+        Self {
+            rows: listing.entries.iter().map(row).collect(),
+            problem: listing.problem,
+            can_change: true,
+        }
     }
 
     /// Warns that the browser may evict the banks, unless the list has a more pressing problem.

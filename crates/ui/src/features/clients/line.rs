@@ -24,6 +24,8 @@ pub enum Line {
     Pending(usize, Operation),
     Paid(Operation),
     Refused(Operation, &'static str),
+    /// A refusal, and the answer to a balance check that was made before it arrived.
+    RefusedAndTold(Operation, &'static str, u64),
     /// A reply that the chain has since belied, with what became of the payment.
     Belied(Operation, &'static str),
     /// A reply that does not tell whether the payment was made.
@@ -34,8 +36,12 @@ pub enum Line {
 
 impl Account<'_> {
     /// Returns the lines of the client's card: warnings, an unseen refusal, the requests without a
-    /// reply, and then the replies to the latest requests.
-    pub(crate) fn lines(&self, tampered: Option<&TamperedCopy>) -> Vec<Line> {
+    /// reply, and then the replies to the latest requests. `told` has the last replies before a reload.
+    pub(crate) fn lines(
+        &self,
+        tampered: Option<&TamperedCopy>,
+        told: &[RequestState],
+    ) -> Vec<Line> {
         let tampered = tampered.and_then(|copy| {
             let (_, balance) = copy.balances.iter().find(|(client, _)| *client == self.id)?;
             Some(Line::Tampered(copy.server, *balance))
@@ -45,24 +51,31 @@ impl Account<'_> {
         let pending =
             waiting.next().map(|state| Line::Pending(1 + waiting.count(), state.request.operation));
         let refused = self.unseen_refusal();
+        let earlier = told.iter().filter(|state| state.request.id.client == self.id);
         let answered = newest_first()
-            .filter(|state| state.status != Status::Pending && Some(**state) != refused);
+            .copied()
+            .chain(earlier)
+            .filter(|state| state.status != Status::Pending && Some(*state) != refused);
         let reply = |state: &RequestState| match Loss::of(self.simulation, state) {
             Some(loss) => Line::Belied(state.request.operation, loss.status()),
             None => Line::of(state),
         };
-        let replies = answered.take(REPLIES).map(|state| reply(state));
+        let mut replies = answered.take(REPLIES).map(reply).peekable();
+        let is_last = refused == self.requests.last().copied();
+        let refused = match (refused.map(reply), replies.peek()) {
+            (Some(Line::Refused(payment, reason)), Some(&Line::Balance(balance, _)))
+                if !is_last =>
+            {
+                replies.next();
+                Some(Line::RefusedAndTold(payment, reason, balance))
+            }
+            (refused, _) => refused,
+        };
 
         // A closed card has one line, which a balance check needs for its answer.
         let latest = self.requests.last().map(|state| state.request.operation);
         let was = self.was.filter(|_| latest != Some(Operation::Balance)).map(Line::Was);
-        tampered
-            .into_iter()
-            .chain(was)
-            .chain(refused.map(reply))
-            .chain(pending)
-            .chain(replies)
-            .collect()
+        tampered.into_iter().chain(was).chain(refused).chain(pending).chain(replies).collect()
     }
 
     /// Returns the latest refused request, until the client makes a new one with that refusal on its
@@ -89,6 +102,7 @@ impl Line {
     /// unknown outcome takes two rows, so one such line hides the one before it.
     pub(crate) fn on_open_card(lines: &[Self]) -> &[Self] {
         match lines {
+            [Self::RefusedAndTold(..), ..] => &lines[..1],
             [Self::Refused(..) | Self::Unknown(_), Self::Refused(..) | Self::Unknown(_), ..] => {
                 &lines[..1]
             }
@@ -116,7 +130,7 @@ impl Line {
             Self::Tampered(..) | Self::Was(_) | Self::Belied(..) => Glyph::Alert,
             Self::Pending(..) | Self::Unknown(_) => Glyph::Pending,
             Self::Paid(..) => Glyph::Paid,
-            Self::Refused(..) => Glyph::Refused,
+            Self::Refused(..) | Self::RefusedAndTold(..) => Glyph::Refused,
             Self::Balance(..) => Glyph::Balance,
         }
     }
@@ -124,9 +138,11 @@ impl Line {
     /// Returns the CSS class for its colour.
     pub(crate) fn class(self) -> &'static str {
         match self {
-            Self::Tampered(..) | Self::Was(_) | Self::Belied(..) | Self::Refused(..) => {
-                "is-refused"
-            }
+            Self::Tampered(..)
+            | Self::Was(_)
+            | Self::Belied(..)
+            | Self::Refused(..)
+            | Self::RefusedAndTold(..) => "is-refused",
             Self::Pending(..) | Self::Unknown(_) => "is-pending",
             Self::Paid(..) | Self::Balance(..) => "is-done",
         }
@@ -145,6 +161,11 @@ impl Line {
             Self::Refused(_, reason) => {
                 &[format!("refused: {reason}"), reason.into(), "refused".into()]
             }
+            Self::RefusedAndTold(.., balance) => &[
+                format!("refused; was told {balance}"),
+                format!("refused; has {balance}"),
+                "refused".into(),
+            ],
             Self::Unknown(_) => &[OUTCOME_UNKNOWN.into(), "unknown".into()],
             Self::Balance(balance, _) => &[format!("was told {balance}"), "answered".into()],
         };
@@ -164,6 +185,9 @@ impl fmt::Display for Line {
             Self::Belied(operation, fate) => write!(f, "{}: {fate}", request(operation)),
             Self::Refused(operation, reason) => {
                 write!(f, "{}: refused, {reason}", request(operation))
+            }
+            Self::RefusedAndTold(operation, reason, balance) => {
+                write!(f, "{}; was told {balance}", Self::Refused(operation, reason))
             }
             Self::Unknown(operation) => {
                 write!(f, "{}: unknown, {CHECK_BALANCE}", request(operation))

@@ -15,7 +15,7 @@ fn client(name: &str) -> ClientId {
 }
 
 fn lines(simulation: &Simulation, name: &str) -> Vec<String> {
-    Account::of(simulation, client(name)).lines(None).iter().map(Line::to_string).collect()
+    Account::of(simulation, client(name)).lines(None, &[]).iter().map(Line::to_string).collect()
 }
 
 fn statement(simulation: &Simulation, name: &str) -> Statement {
@@ -75,7 +75,7 @@ fn an_overdraft_is_refused_with_or_without_a_block() {
 #[test]
 fn an_open_card_shows_only_the_latest_of_two_refusals() {
     let simulation = bank_after(&["Bob: transfer Alice 150", "Bob: transfer Alice 5000"]);
-    let lines = Account::of(&simulation, client("Bob")).lines(None);
+    let lines = Account::of(&simulation, client("Bob")).lines(None, &[]);
     let [shown] = Line::on_open_card(&lines) else { panic!("{lines:?}") };
     assert_eq!(shown.to_string(), "5000 to Alice: refused, insufficient funds");
 }
@@ -112,7 +112,8 @@ fn a_refusal_stays_first_until_its_client_asks_again() {
     let mut simulation = bank_after(&[]);
     act(&mut simulation, "Bob: transfer Alice 150");
     complete(&mut simulation, &["Bob: balance"]);
-    assert_eq!(lines(&simulation, "Bob")[0], "150 to Alice: refused, insufficient funds");
+    let both = "150 to Alice: refused, insufficient funds; was told 100";
+    assert_eq!(lines(&simulation, "Bob")[0], both);
     complete(&mut simulation, &["Bob: balance"]);
     assert!(lines(&simulation, "Bob")[0].starts_with("was told 100"));
 }
@@ -122,7 +123,7 @@ fn a_tampered_copy_comes_first_on_the_cards_that_it_changes() {
     let simulation = bank_after(&["Alice: transfer Bob 10"]);
     let server = ServerId::new(2).expect("a valid number");
     let copy = TamperedCopy { server, blocks: vec![], balances: vec![(client("Alice"), 50)] };
-    let lines = |name| Account::of(&simulation, client(name)).lines(Some(&copy));
+    let lines = |name| Account::of(&simulation, client(name)).lines(Some(&copy), &[]);
     assert_eq!(
         (lines("Alice")[0].to_string().as_str(), lines("Bob").len()),
         ("S2’s copy says 50", 0)

@@ -8,7 +8,6 @@ use super::{ClientMark, ClusterDiagram, LinkButton};
 use crate::features::balances::ClientBalances;
 use crate::features::clients::{Account, Statement};
 use crate::model::queries::actions::{Remedy, is_cut, remedy};
-use crate::model::queries::pending_balance;
 use raftbank_bank::base::{AccountId, ServerId};
 use raftbank_sim::sim::{LoadRate, Simulation, World};
 use std::rc::Rc;
@@ -45,8 +44,6 @@ pub(crate) struct PayForm {
     pub is_announced: bool,
     /// The possible payees.
     pub others: Vec<AccountId>,
-    /// The client's balance once all its pending payments commit.
-    pub holds: Option<u64>,
     /// The servers that the client can send the request to first. Empty if the choice makes no
     /// difference.
     pub servers: Vec<ServerId>,
@@ -112,11 +109,6 @@ impl PayForm {
             is_announced: world.load() == LoadRate::OFF,
             servers: Vec::new(),
             others: accounts.filter(|other| *other != account).collect(),
-            // `was` is set if the servers have left the committed chain. Nothing is predicted then.
-            holds: match client.was {
-                Some(_) => client.balance,
-                None => pending_balance(world, client.id).or(client.balance),
-            },
             place: layout.cards.form?,
             is_overlay: layout.cards.is_narrow,
         };

@@ -1,5 +1,5 @@
 //! The menu that opens beside a pressed server. Below the server's balances, it offers to crash or
-//! restart it, to move it to another group of a partition, or to inspect it.
+//! restart it, to move it to another group of a partition, to time it out, or to inspect it.
 
 use super::geometry::{Point, Rect};
 use crate::features::balances::ServerBalances;
@@ -38,6 +38,7 @@ pub(crate) struct MenuEntry {
 pub(crate) enum Section {
     Power,
     Network,
+    Election,
     Inspect,
 }
 
@@ -53,6 +54,7 @@ impl ServerMenu {
             let (section, label) = match action.verb {
                 _ if !action.is_allowed => return None,
                 Verb::CutOff | Verb::Join(_) => (Section::Network, action.verb.label()),
+                Verb::TimeOut => (Section::Election, action.verb.label()),
                 _ if action.is_remedy || action.verb == Verb::Crash => {
                     (Section::Power, format!("{} {server}", action.verb.label()))
                 }

@@ -52,7 +52,7 @@ pub enum End {
     Client(usize),
 }
 
-/// The kind of a message. Each kind has its own shape, and replies are hollow.
+/// The kind of a message. Each kind has its own shape, replies are hollow, and refusals are crossed out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
     /// A block being replicated, with its term.
@@ -61,6 +61,9 @@ pub enum MarkKind {
     Stored(u64),
     VoteRequest,
     Vote,
+    VoteRefused,
+    /// The reply to an append that was not accepted.
+    Rejection,
     Heartbeat,
     HeartbeatReply,
     Payment,
@@ -95,13 +98,6 @@ impl Motion {
     ) -> Self {
         let world = simulation.world();
         let mut messages = messages(world);
-        // Pre-votes are an extension of Raft. They are drawn only in a lesson about Raft alone,
-        // which is also where blocks show their terms.
-        if !diagram.layout.sizes.shows_terms {
-            let is_pre_vote = |id| world.flight(MessageId(id)).is_some_and(labels::is_pre_vote);
-            let is_vote = |kind| matches!(kind, MessageKind::VoteRequest | MessageKind::VoteReply);
-            messages.retain(|message| !(is_vote(message.kind) && is_pre_vote(message.id)));
-        }
         // Only the acknowledgement of a block that was just stored is drawn as a block.
         for message in &mut messages {
             if matches!(message.kind, MessageKind::Stored(_))
@@ -115,6 +111,12 @@ impl Motion {
         let label = |id: &MessageId| {
             let flight = world.flight(*id)?;
             let text = match diagram.page.serial_numbers {
+                // A lesson's question may be about that very reason.
+                _ if !diagram.page.hides_verdicts
+                    && let Some(reason) = labels::refusal(simulation, *id) =>
+                {
+                    reason
+                }
                 _ if diagram.page.shows_prev_log => labels::with_prev_log(flight),
                 SerialNumbers::Hidden => labels::text(flight),
                 _ => labels::with_serial_number(flight),
@@ -258,7 +260,9 @@ fn shape(kind: MessageKind) -> (MarkKind, u64) {
         MessageKind::Entries(term, index) => (MarkKind::Block(term.0), index.0),
         MessageKind::Stored(term) => (MarkKind::Stored(term.0), 0),
         MessageKind::VoteRequest => (MarkKind::VoteRequest, 0),
-        MessageKind::VoteReply => (MarkKind::Vote, 0),
+        MessageKind::VoteGranted => (MarkKind::Vote, 0),
+        MessageKind::VoteRefused => (MarkKind::VoteRefused, 0),
+        MessageKind::Rejection => (MarkKind::Rejection, 0),
         MessageKind::HeartbeatReply => (MarkKind::HeartbeatReply, 0),
         MessageKind::ClientRequest => (MarkKind::Payment, 0),
         MessageKind::ClientReply => (MarkKind::PaymentReply, 0),

@@ -9,6 +9,7 @@ use super::{BlockState, ClusterDiagram, ServerMark};
 use crate::model::pointer::Target;
 use crate::model::queries::Condition;
 use crate::text::decimal::tenths;
+use raftbank_bank::base::{Index, Term};
 
 /// The distance between a thing and its ring, in pixels.
 const GAP: f64 = 2.0;
@@ -51,14 +52,17 @@ impl ClusterDiagram {
         if is_whole {
             return self.around_shape(server) + &drawn;
         }
+        let around_block = |index: Index, term: Option<Term>| {
+            let slot = server.blocks.iter().position(|block| {
+                block.height == index.0
+                    && term.is_none_or(|term| block.term == term.0)
+                    && block.state != BlockState::Missing
+            });
+            slot.map(|slot| around(block_box(&disk, slot, sizes)))
+        };
         let part = match target {
-            Target::Block(index, term) => {
-                let slot = server.blocks.iter().position(|block| {
-                    (block.height, block.term) == (index.0, term.0)
-                        && block.state != BlockState::Missing
-                });
-                slot.map(|slot| around(block_box(&disk, slot, sizes)))
-            }
+            Target::Block(index, term) => around_block(index, Some(term)),
+            Target::Copy(id, index) if id == server.id => around_block(index, None),
             Target::Term => self.has_pointed_term(server).then(|| self.term_label(server)),
             _ => target.is_disk_of(server.id).then(|| around(disk)),
         };

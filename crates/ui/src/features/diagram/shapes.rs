@@ -15,8 +15,8 @@ const TRAILS: usize = TINTS + 3;
 
 /// The styles are ordered: a long and a short trail per colour, then the message shapes ("heads").
 const HEADS: usize = 2 * TRAILS;
-/// The heads are a block and an acknowledgement in each term colour, and seven without one.
-const STYLES: usize = HEADS + 2 * TINTS + 7;
+/// The heads are a block and an acknowledgement in each term colour, and eight without one.
+const STYLES: usize = HEADS + 2 * TINTS + 8;
 
 /// The SVG paths and labels of all messages at one moment.
 pub(crate) struct Shapes {
@@ -75,7 +75,14 @@ impl Shapes {
         for Placed { mark, from, at, is_dimmed } in place(diagram, placements, motion, selected) {
             let paths = &mut self.paths[if is_dimmed { 0 } else { STYLES }..];
             trail(paths, mark.kind, from, at, sizes);
-            Outline::of(mark, sizes).draw(&mut paths[HEADS + head(mark.kind)], at);
+            let path = &mut paths[HEADS + head(mark.kind)];
+            Outline::of(mark, sizes).draw(path, at);
+            if let MarkKind::VoteRefused | MarkKind::Rejection = mark.kind {
+                // A triangle is widest below its middle.
+                let below =
+                    if mark.kind == MarkKind::VoteRefused { 0.25 * sizes.message } else { 0.0 };
+                Outline::Cross(0.33 * sizes.message).draw(path, Point::new(at.x, at.y + below));
+            }
             if let MarkKind::Block(term) = mark.kind
                 && claim_room(&mut numbered, at, half(label(term, mark, sizes), sizes), diagram)
             {
@@ -172,7 +179,7 @@ impl Dial {
 fn colour(kind: MarkKind) -> usize {
     match kind {
         MarkKind::Block(term) | MarkKind::Stored(term) => (term % TINTS as u64) as usize,
-        MarkKind::VoteRequest | MarkKind::Vote => TINTS,
+        MarkKind::VoteRequest | MarkKind::Vote | MarkKind::VoteRefused => TINTS,
         MarkKind::Payment | MarkKind::PaymentReply => TINTS + 1,
         _ => TINTS + 2,
     }
@@ -189,7 +196,8 @@ fn head(kind: MarkKind) -> usize {
         MarkKind::Payment => 4 + TINTS,
         MarkKind::VoteRequest => 5 + TINTS,
         MarkKind::Block(_) => 6 + TINTS + colour(kind),
-        MarkKind::Lost => 6 + 2 * TINTS,
+        MarkKind::VoteRefused | MarkKind::Rejection => 6 + 2 * TINTS,
+        MarkKind::Lost => 7 + 2 * TINTS,
     }
 }
 
@@ -219,6 +227,7 @@ fn style(position: usize) -> String {
         10 => "m-pay",
         11 => "m-vote",
         position @ 12..18 => return tint("m-blk", position - 12),
+        18 => "m-refusal",
         _ => "lost",
     };
     plain.to_owned()
@@ -290,10 +299,11 @@ impl Outline {
                 let wide = half(label(term, mark, sizes), sizes);
                 Self::Rectangle { wide, high: size, corner: size * 0.4 }
             }
-            MarkKind::Stored(_) => {
+            MarkKind::Stored(_) | MarkKind::Rejection => {
                 Self::Rectangle { wide: size * 0.7, high: size * 0.7, corner: size * 0.3 }
             }
             MarkKind::VoteRequest | MarkKind::Vote => Self::Triangle(size),
+            MarkKind::VoteRefused => Self::Triangle(1.2 * size),
             MarkKind::Payment => Self::Diamond(1.35 * size),
             MarkKind::PaymentReply => Self::Diamond(size),
             MarkKind::Heartbeat | MarkKind::HeartbeatReply => Self::Circle(0.36 * size),

@@ -13,14 +13,16 @@ pub(crate) enum Sign {
     Timer,
     Mining,
     VoteRequest,
-    /// The reply to a vote request.
+    /// The reply that grants a vote.
     Ballot,
+    Refusal,
     Vote,
     /// A candidate's hexagon, with the number of votes it needs. `None` in the help, which applies
     /// to any cluster size.
     Candidate(Option<usize>),
     Block,
     Stored,
+    Rejection,
     Open,
     Compacted,
     Payment,
@@ -34,10 +36,11 @@ pub(crate) enum Sign {
 
 impl Sign {
     /// Every symbol, for the help.
-    pub(crate) const ALL: [Self; 15] = [
+    pub(crate) const ALL: [Self; 17] = [
         Self::Timer,
         Self::VoteRequest,
         Self::Ballot,
+        Self::Refusal,
         Self::Vote,
         Self::Candidate(None),
         Self::Heartbeat,
@@ -45,6 +48,7 @@ impl Sign {
         Self::Mining,
         Self::Block,
         Self::Stored,
+        Self::Rejection,
         Self::Open,
         Self::Compacted,
         Self::Cut,
@@ -58,7 +62,9 @@ impl Sign {
             Self::Timer => "election timeout",
             Self::Mining => "mining a block",
             Self::VoteRequest => "vote request",
-            Self::Ballot => "vote reply",
+            Self::Ballot => "vote",
+            Self::Refusal => "vote refused",
+            Self::Rejection => "rejection",
             Self::Vote => "vote granted",
             Self::Candidate(None) => "candidate: needs a majority",
             Self::Candidate(Some(1)) => "candidate: needs one vote",
@@ -90,6 +96,10 @@ impl Sign {
             }
             Self::VoteRequest => r#"<path class="m-vote" d="M7 1l6.5 11.5H.5z"/>"#,
             Self::Ballot => r#"<path class="m-vote rep" stroke-width="2" d="M7 2l5 9.5H2z"/>"#,
+            Self::Refusal => {
+                r#"<path class="m-refusal" d="M7 1l6.5 11.5H.5zM5 6.5l4 4m0-4l-4 4"/>"#
+            }
+            Self::Rejection => r#"<path class="m-refusal" d="M2 2h10v10H2zM5 5l4 4m0-4l-4 4"/>"#,
             Self::Vote => r#"<path class="tie" d="M0 7h14"/>"#,
             Self::Candidate(_) => {
                 r#"<path class="candidate-ring" stroke-width="2" d="M7 1l5.5 3v6L7 13l-5.5-3V4z"/>"#
@@ -116,6 +126,8 @@ pub(crate) fn sign(world: &World, flight: &Flight) -> Sign {
         MarkKind::Stored(_) => Sign::Stored,
         MarkKind::VoteRequest => Sign::VoteRequest,
         MarkKind::Vote => Sign::Ballot,
+        MarkKind::VoteRefused => Sign::Refusal,
+        MarkKind::Rejection => Sign::Rejection,
         MarkKind::Payment | MarkKind::PaymentReply => Sign::Payment,
         MarkKind::Heartbeat | MarkKind::HeartbeatReply | MarkKind::Lost => Sign::Heartbeat,
     }
@@ -140,6 +152,7 @@ pub(crate) fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) ->
     add(Sign::Mining, motion.dials.iter().any(|dial| matches!(dial, Dial::Mining(_))));
     add(Sign::VoteRequest, has(|kind| *kind == MarkKind::VoteRequest));
     add(Sign::Ballot, has(|kind| *kind == MarkKind::Vote));
+    add(Sign::Refusal, has(|kind| *kind == MarkKind::VoteRefused));
     add(Sign::Vote, !diagram.votes.is_empty());
 
     // During a membership change a candidate needs two majorities, so no one number can be given.
@@ -148,6 +161,7 @@ pub(crate) fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) ->
     add(Sign::Candidate(needed), diagram.servers.iter().any(|server| server.won.is_some()));
     add(Sign::Block, has(|kind| matches!(kind, MarkKind::Block(_))));
     add(Sign::Stored, has(|kind| matches!(kind, MarkKind::Stored(_))));
+    add(Sign::Rejection, has(|kind| *kind == MarkKind::Rejection));
     let blocks = || diagram.servers.iter().flat_map(|server| &server.blocks);
     add(Sign::Open, !is_crowded && blocks().any(|block| block.state == BlockState::Open));
     add(Sign::Compacted, blocks().any(|block| block.state == BlockState::Compacted));

@@ -30,11 +30,13 @@ pub(crate) use component::in_lesson;
 pub(crate) use component::{InspectorView, facts_card};
 
 use crate::model::command::Command;
+use crate::model::further_reading::FurtherReading;
 use crate::model::workspace::requests::RequestSummary;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::LinkSettings;
 use raftbank_sim::sim::Action;
+use raftbank_why::decision::{Decision, Tense, Wording};
 use raftbank_why::{Leg, Question};
 use std::sync::Arc;
 
@@ -46,6 +48,8 @@ pub(crate) struct Inspector {
     pub name: String,
     /// The explanation, in one or two sentences.
     pub explanation: String,
+    /// The decisions that a message carries or leads to, or a server's latest ones.
+    pub decisions: Vec<Explained>,
     /// The sentences that name the extensions of Raft behind the answer to a "Why?" question.
     pub extensions: Vec<String>,
     /// The question behind the "Why?" button.
@@ -77,6 +81,21 @@ pub(crate) struct Inspector {
     pub logs: Vec<ActionButton>,
     /// A client's requests, the newest first.
     pub requests: Vec<Item>,
+}
+
+/// A decision with its reason.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Explained {
+    pub statement: String,
+    pub reason: String,
+    pub reading: FurtherReading,
+}
+
+impl Explained {
+    pub(crate) fn of(decision: &Decision, tense: Tense) -> Self {
+        let Wording { statement, reason, .. } = decision.wording(tense);
+        Self { statement, reason, reading: FurtherReading::of(decision) }
+    }
 }
 
 /// The kind of object that is inspected.

@@ -15,7 +15,7 @@ use raftbank_bank::server::{MessageProof, Packet, Server};
 use raftbank_raft::{AppendOutcome, Message, Position, RequestVote, Role};
 use raftbank_sim::sim::{Simulation, World, swarm};
 use raftbank_sim::trace::{Envelope, EventKind};
-use raftbank_why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
+use raftbank_why::{Checked, Delivery, DeliveryOutcome, OwnEntry, Response, delivery};
 use test_effort::effort;
 
 fn inspect(simulation: &Simulation, selection: Selection) -> Inspector {
@@ -56,13 +56,13 @@ fn real_decision(
     envelope: &Envelope,
     reply: Option<&Message<Block>>,
     now: Time,
-) -> Option<Decision> {
+) -> Option<Checked> {
     let (state, request) = (server.raft(), raft(&envelope.packet)?);
     Some(match (request, reply?) {
-        _ if request.term() < state.term() => Decision::StaleTerm(state.term()),
+        _ if request.term() < state.term() => Checked::StaleTerm(state.term()),
         (Message::RequestVote(request), Message::RequestVoteReply(reply)) if !reply.granted => {
             if state.withholds_vote_from(request.last_log) {
-                return Some(Decision::Abstains);
+                return Some(Checked::Abstains);
             }
             // Probe with a pre-vote for a better log: only a voter that still hears its leader
             // refuses it.
@@ -76,28 +76,31 @@ fn real_decision(
                 state.vote().filter(|candidate| Endpoint::Server(*candidate) != envelope.from);
             match (answer, other) {
                 (Some(Message::RequestVoteReply(reply)), _) if !reply.granted => {
-                    Decision::LeaderIsAlive(state.leader()?)
+                    match state.leader()? {
+                        leader if leader == state.id() => Checked::Leads,
+                        leader => Checked::HearsLeader(leader),
+                    }
                 }
                 (_, Some(other)) if !request.pre_vote && request.term == state.term() => {
-                    Decision::AlreadyVoted(other)
+                    Checked::AlreadyVoted(other)
                 }
-                _ => Decision::LogIsNewer(state.log().last()),
+                _ => Checked::LogIsNewer(state.log().last()),
             }
         }
         (_, Message::AppendEntriesReply(reply)) => match reply.outcome {
-            AppendOutcome::Rejected { prev_index, .. } => {
-                Decision::LogMismatch(Some(state.log().term_at(prev_index)))
-            }
-            _ => Decision::Accepted,
+            AppendOutcome::Rejected { prev_index, .. } => Checked::LogMismatch(
+                state.log().term_at(prev_index).map_or(OwnEntry::Missing, OwnEntry::Term),
+            ),
+            _ => Checked::Accepted,
         },
-        _ => Decision::Accepted,
+        _ => Checked::Accepted,
     })
 }
 
 struct Expected {
     message: MessageId,
     reply: Option<Message<Block>>,
-    decision: Option<Decision>,
+    decision: Option<Checked>,
 }
 
 type Counts = Map<String, usize>;
@@ -110,26 +113,29 @@ fn compare(actual: &Delivery, expected: &Expected, counts: &mut Counts, context:
         format!("{variant:?}").split('(').next().unwrap().to_owned()
     };
     let response = handling.response.as_ref().expect("it is a request");
-    for key in [name(&handling.decision), format!("reply {}", name(response)), "all".to_owned()] {
+    for key in [name(&handling.checked), format!("reply {}", name(response)), "all".to_owned()] {
         *counts.entry(key).or_default() += 1;
     }
     match response {
-        _ if handling.decision == Decision::Lying => return,
+        _ if handling.checked == Checked::Lying => return,
         Response::Sent(reply) | Response::Due(reply) => {
             assert_eq!(raft(&reply.packet), expected.reply.as_ref(), "{context}: {actual:?}")
         }
-        Response::Nothing if handling.decision != Decision::Unknown => {
+        Response::Nothing if handling.checked != Checked::Unknown => {
             assert_eq!(expected.reply, None, "{context}: {actual:?}")
         }
         _ => {}
     }
-    match (&handling.decision, &expected.decision) {
-        (Decision::Unknown, _) | (Decision::Ignored | Decision::Invalid(..), None) => {}
-        (Decision::LogMismatch(None), Some(Decision::LogMismatch(_))) => {}
+    match (&handling.checked, &expected.decision) {
+        (Checked::Unknown, _) | (Checked::Ignored | Checked::Invalid(..), None) => {}
+        (Checked::LogMismatch(OwnEntry::Unknown), Some(Checked::LogMismatch(_))) => {}
         // A server that abstains may have an earlier reason to refuse, too.
         (
-            Decision::LeaderIsAlive(_) | Decision::AlreadyVoted(_) | Decision::LogIsNewer(_),
-            Some(Decision::Abstains),
+            Checked::Leads
+            | Checked::HearsLeader(_)
+            | Checked::AlreadyVoted(_)
+            | Checked::LogIsNewer(_),
+            Some(Checked::Abstains),
         ) => {}
         (actual, expected) => assert_eq!(Some(actual), expected.as_ref(), "{context}"),
     }
@@ -170,17 +176,17 @@ fn check_result(before: &World, simulation: &Simulation, envelope: &Envelope, co
     };
     let state = before.server(id).expect("it is up").raft();
     let expected = match state.term() {
-        own if own > message.term() => Decision::StaleTerm(own),
-        own if own < message.term() => Decision::NewerTerm,
-        _ if state.role() == waiting => Decision::Accepted,
-        _ => Decision::NotWaiting,
+        own if own > message.term() => Checked::StaleTerm(own),
+        own if own < message.term() => Checked::NewerTerm,
+        _ if state.role() == waiting => Checked::Accepted,
+        _ => Checked::NotWaiting,
     };
     let actual = delivery(simulation.world(), simulation.trace(), envelope.message)
         .expect("it is still recorded");
     let DeliveryOutcome::Handled(handling) = actual.outcome else {
         panic!("{context}: {actual:?}")
     };
-    assert!([expected, Decision::Lying].contains(&handling.decision), "{context}: {handling:?}");
+    assert!([expected, Checked::Lying].contains(&handling.checked), "{context}: {handling:?}");
 }
 
 /// Returns the message that arrives in the world's next step, if any.

@@ -237,7 +237,7 @@ fn untrue_of_server(world: &World, id: ServerId, explanation: &str) -> Option<St
 /// Checks that `that made three of five` names a majority of the actual voters.
 fn majority_is_true(world: &World, explanation: &str) -> bool {
     let Some((_, share)) = explanation.split_once("that made ") else { return true };
-    let share = share.trim_end_matches('.');
+    let share = share.trim_end_matches(", a majority.");
     let members = members(world);
     let voters = members.voters().len();
     let is_named = |votes| share == format!("{} of {}", number(votes), number(voters));

@@ -116,11 +116,15 @@ fn cards(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
     for card in &page.diagram.clients {
         let own = || record.replies.iter().filter(|(id, _)| id.client == card.id);
         let waiting = own().filter(|(_, reply)| reply.is_none()).count();
+        let was_refused = own().any(|(_, reply)| {
+            matches!(reply, Some(Verdict::Refused { .. } | Verdict::Invalid { .. }))
+        });
         let is_true = match (card.lines.first(), own().next_back()) {
             (None, latest) => latest.is_none(),
             (Some(Line::Pending(count, _)), _) => *count == waiting,
-            (Some(Line::Refused(..)), _) => own().any(|(_, reply)| {
-                matches!(reply, Some(Verdict::Refused { .. } | Verdict::Invalid { .. }))
+            (Some(Line::Refused(..)), _) => was_refused,
+            (Some(Line::RefusedAndTold(.., shown)), _) => was_refused && own().any(|(_, reply)| {
+                matches!(reply, Some(Verdict::Balance { committed, .. }) if committed == shown)
             }),
             (Some(_), _) if waiting > 0 => false,
             (Some(Line::Paid(_)), latest) => {

@@ -41,7 +41,7 @@ fn descriptions(simulation: &Simulation) -> [String; 5] {
     let tracker = Tracker::of(simulation, id).expect("Alice remembers it");
     [
         raftbank_why::answer(world, simulation.trace(), &Question::Request(id)).to_string(),
-        Account::of(simulation, alice()).lines(None)[0].to_string(),
+        Account::of(simulation, alice()).lines(None, &[])[0].to_string(),
         RequestSummary::of(world.client(alice()).expect("a client").requests()[0]).text(),
         format!("{:?}", Inspector::of(simulation, &state, &|_| None)),
         format!("{} {:?}", tracker.status, tracker.rows[tracker.focus()]),

@@ -21,7 +21,10 @@ fn the_own_vote_of_a_server_that_is_being_removed_does_not_count() {
         "cluster servers=3 leader=S1 delay=20ms-20ms; run until quiet; members S1-S2; \
          run until S3 has 3; run 5ms; crash S1 S2; run 50ms; restart S1 S2; nudge S3; \
          run until S3 leads",
-        &["That made two of two; its own vote did not count.", "with the votes of S1 and S2."],
+        &[
+            "That made two of two, a majority; its own vote did not count, since it is leaving",
+            "with the votes of S1 and S2.",
+        ],
     );
 }
 

@@ -5,9 +5,10 @@ use super::player::{LessonPlayer, Phase};
 use super::{challenge, comparison, onward, review, topic, tour};
 use crate::features::sidebar::{
     AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Footer, FooterButton, Suggestion, Title,
-    Tone, rules,
+    Tone,
 };
 use crate::model::command::{Command, LessonCommand};
+use crate::model::queries::rules;
 use crate::model::selection::Panel;
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;

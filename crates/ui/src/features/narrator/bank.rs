@@ -55,7 +55,7 @@ impl BankState {
             headline: if input.looks_back { headline.at(world.now()) } else { headline.now() },
             why: Why {
                 is_open: input.is_explaining,
-                reason: headline.reason(input.simulation),
+                reason: reason(&headline, input),
                 question: headline.question(),
             },
             // The report of the recovery goes away with the run's first action.
@@ -130,6 +130,15 @@ impl BankState {
         } else {
             Footer::new("Your own bank is unchanged. This tab can’t save this run.", vec![])
         };
+    }
+}
+
+/// Answers the headline's "Why?". A leader's election takes a search, which waits until it is asked for.
+fn reason(headline: &Headline, input: &NarrationInput) -> String {
+    match input.is_explaining.then(|| headline.election(input.simulation)).flatten() {
+        Some(election) if headline.absent.is_empty() => election,
+        Some(election) => format!("{election} {}", headline.reason(input.simulation)),
+        None => headline.reason(input.simulation),
     }
 }
 

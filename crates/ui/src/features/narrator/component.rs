@@ -1,6 +1,8 @@
 //! The Yew component that renders a [`Narration`].
 
 use super::{Narration, Why};
+use crate::features::decisions::DecisionList;
+use crate::features::decisions::component as decision;
 use crate::features::lesson::component as lesson;
 use crate::features::sidebar::Marking;
 use crate::features::sidebar::component::{
@@ -22,6 +24,8 @@ const SIDEBAR: &str = "aside.sidebar";
 pub(crate) struct Props {
     pub narration: Rc<Narration>,
     #[prop_or_default]
+    pub decisions: Option<Rc<DecisionList>>,
+    #[prop_or_default]
     pub marking: Option<Marking>,
     /// The label of the button that leads to another student's workbook.
     #[prop_or_default]
@@ -37,7 +41,7 @@ pub(crate) struct Props {
 /// A narration. Every kind has its footer in the same place, so that a button there keeps the focus.
 #[component]
 pub(crate) fn NarrationView(props: &Props) -> Html {
-    let Props { narration, marking, other_student, is_narrow, children, send } = props;
+    let Props { narration, decisions, marking, other_student, is_narrow, children, send } = props;
     // In a low window, what follows an answer is below the options, out of view. The next step
     // begins at the top again.
     let is_explained = narration.step().is_some_and(|step| step.explanation.is_some());
@@ -73,12 +77,16 @@ pub(crate) fn NarrationView(props: &Props) -> Html {
     html! {
         <>
             { component::title_with(title, other_student.collect(), send) }
-            if let Narration::Bank(bank) = &**narration {
+            if let Some(current) = decisions.as_ref().and_then(|decisions| decisions.current.as_ref()) {
+                <p class="standing">{ headline }{ " " }{ why_button(false, send) }</p>
+                { decision::current(current, send) }
+            } else if let Narration::Bank(bank) = &**narration {
                 { headline_with_why(headline, &bank.why, bank.news.as_deref(), send) }
             } else {
                 { component::pointing_headline(headline, narration.step().and_then(|step| step.tour.pointer.as_ref())) }
             }
             { body(narration, in_body, send) }
+            <>{ for decisions.iter().map(|decisions| decision::list(&decisions.lines, send)) }</>
             { children.clone() }
             { component::footer_with(footer, in_footer, send) }
         </>
@@ -111,6 +119,10 @@ fn body(narration: &Narration, marking: Option<&Marking>, send: &Callback<Comman
     }
 }
 
+fn why_button(is_open: bool, send: &Callback<Command>) -> Html {
+    html! { <button type="button" class="why" aria-expanded={is_open.to_string()} onclick={press(send, Command::Explain(!is_open))}>{ "Why?" }</button> }
+}
+
 /// Renders the sentence about the cluster, with the answer to its "Why?" or else the news below it.
 pub(crate) fn headline_with_why(
     text: &str,
@@ -126,7 +138,7 @@ pub(crate) fn headline_with_why(
                 // A short second sentence gets the second line to itself.
                 <span class={classes!((second.chars().count() <= LINE_LETTERS).then_some("whole"))}>
                     { second }{ " " }
-                    <button type="button" class="why" aria-expanded={why.is_open.to_string()} onclick={press(send, Command::Explain(!why.is_open))}>{ "Why?" }</button>
+                    { why_button(why.is_open, send) }
                 </span>
             </h1>
             if why.is_open {

@@ -143,10 +143,11 @@ impl Narrator {
             return Narration::Receipt(receipt.clone());
         }
         banner::refused(&input.banners)
+            .or_else(|| self.banner(input).is_none().then(|| cover(input))?)
             .map(Narration::Notice)
             .or_else(|| self.alarm(input))
             .or_else(|| lesson_page(input).map(Narration::Lesson))
-            .or_else(|| self.banner(input).or_else(|| cover(input)).map(Narration::Notice))
+            .or_else(|| self.banner(input).map(Narration::Notice))
             .unwrap_or_else(|| {
                 Narration::Bank(BankState::of(
                     input,

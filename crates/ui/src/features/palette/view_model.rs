@@ -107,11 +107,11 @@ fn common(world: &World) -> Vec<Entry> {
 
     // The others are always on offer.
     let (name, about, rate) = if world.load().is_on() {
-        ("Stop the load", "clients stop paying by themselves", LoadRate::OFF)
+        ("Stop the automatic payments", "clients stop paying by themselves", LoadRate::OFF)
     } else {
-        ("Start a load", "20 payments a second", LoadRate::per_second(LOAD))
+        ("Start automatic payments", "20 payments a second", LoadRate::per_second(LOAD))
     };
-    all.push(act(Icon::Load, name, about, Action::Load { rate }));
+    all.push(Entry { also: "load", ..act(Icon::Load, name, about, Action::Load { rate }) });
     let reset = Command::Reset { seed: world.seed() };
     let about = "a new bank with the same seed";
     all.push(entry(Group::Do, Icon::Restart, "Start again", about, reset));

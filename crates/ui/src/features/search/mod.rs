@@ -19,6 +19,7 @@ pub(crate) use steps::Step;
 pub(crate) use view::{Meter, View};
 
 use crate::model::command::SearchTab;
+use crate::model::queries::rules::missing;
 use crate::model::rerun::Rerun;
 use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::History;
@@ -166,7 +167,7 @@ impl Search {
     }
 
     fn has_several_off(&self) -> bool {
-        self.config.rules.off().count() > 1
+        missing(self.config.rules).count() > 1
     }
 }
 

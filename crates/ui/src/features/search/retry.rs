@@ -1,5 +1,6 @@
 //! Repeats a failing run with all rules on, to see if it still fails.
 
+use crate::model::queries::rules::missing;
 use crate::model::rerun::Rerun;
 use raftbank_sim::sim::Run;
 
@@ -7,9 +8,9 @@ use raftbank_sim::sim::Run;
 /// delayed.
 const TIMEOUTS_AFTER: u64 = 2;
 
-/// Prepares the repetition, or returns `None` if the run already has all rules on.
+/// Prepares the repetition, or returns `None` if the run lacks no rule.
 pub(crate) fn retry(run: &Run) -> Option<Rerun> {
-    let rules = run.config.rules.off().fold(run.config.rules, |rules, rule| rules.with(rule));
+    let rules = missing(run.config.rules).fold(run.config.rules, |rules, rule| rules.with(rule));
     if rules == run.config.rules {
         return None;
     }

@@ -5,6 +5,7 @@ use super::{RUNS, Search, Status};
 use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, violation};
 use crate::model::command::{Command, SearchCommand, SearchTab};
 use crate::model::queries::invariants;
+use crate::model::queries::rules::missing;
 use crate::model::rerun::Rerun;
 use crate::text::prose::{NBSP, number, short_time};
 use raftbank_bank::base::Rule;
@@ -117,7 +118,7 @@ impl Search {
     /// Starts a view with the rules that are off. If there is only one, `switch_on` makes its
     /// command.
     fn view_with_rules(&self, switch_on: impl Fn(Rule) -> Command) -> View {
-        let rules_off: Vec<Rule> = self.config.rules.off().collect();
+        let rules_off: Vec<Rule> = missing(self.config.rules).collect();
         let switch_on = if let [rule] = rules_off[..] { Some(switch_on(rule)) } else { None };
         View { rules_off, switch_on, ..View::default() }
     }

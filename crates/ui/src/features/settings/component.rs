@@ -4,8 +4,8 @@ mod form;
 
 use super::preset::Preset;
 use super::view::{Automatic, FormView, Link, SettingsView};
-use crate::features::sidebar::rules::missing;
 use crate::model::command::{Command, SearchCommand, SettingsCommand};
+use crate::model::queries::rules::missing;
 use crate::model::queries::rules::{demo_lesson, label, risk};
 use crate::model::selection::Panel;
 use crate::platform::browser;
@@ -119,8 +119,7 @@ fn rules_view(rules: Rules, other_raft: &Preset, send: &Callback<Command>) -> Ht
     let off: Vec<Rule> = missing(rules).collect();
     let headline = match off.as_slice() {
         [] if rules.are_as_in_paper() => {
-            "This is Raft as in the paper's Figure 2, without §6's guard against removed servers."
-                .to_owned()
+            "This is Raft as in the paper. Switch a rule off, and see what it is for.".to_owned()
         }
         [] => "Switch a rule off, and see what it is for.".to_owned(),
         [one] => format!("One rule is off. {}", risk(*one)),

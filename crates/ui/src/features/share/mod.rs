@@ -12,6 +12,7 @@ pub(crate) mod print;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use crate::model::queries::rules::missing;
 use crate::model::share_options::{Form, SHAPES, Shape, ShareEdit, ShareOptions, Theme};
 
 use crate::text::prose::bytes;
@@ -149,7 +150,7 @@ pub(crate) fn file_name(name: Option<&str>, rules: Rules) -> String {
     let words: Vec<&str> = plain.split('-').filter(|word| !word.is_empty()).collect();
     let slug: String = words.join("-").chars().take(60).collect();
     let slug = if slug.is_empty() { "run" } else { &slug };
-    let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
+    let off: Vec<&str> = missing(rules).map(|rule| rule.name()).collect();
     match off.as_slice() {
         [] => format!("raftbank-{slug}.json"),
         few @ ([_] | [_, _]) => format!("raftbank-{slug}-without-{}.json", few.join("-and-")),
@@ -159,7 +160,7 @@ pub(crate) fn file_name(name: Option<&str>, rules: Rules) -> String {
 
 /// Builds the window title from the run's name and the rules that are switched off.
 pub(crate) fn window_title(name: Option<&str>, rules: Rules) -> String {
-    let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
+    let off: Vec<&str> = missing(rules).map(|rule| rule.name()).collect();
     let mark = match off.as_slice() {
         [] => String::new(),
         [one] => format!("[without {one}] "),

@@ -165,8 +165,9 @@ fn a_worksheet_gives_no_answer_away() {
 fn a_run_without_a_rule_is_marked_in_its_files_and_titles() {
     let all = Rules::ALL_ON;
     let one = all.without(Rule::PersistentVote);
-    let three = one.without(Rule::PreVote).without(Rule::CheckQuorum);
+    let three = one.without(Rule::StepDown).without(Rule::ExactlyOnce);
     assert_eq!(file_name(None, all), "raftbank-run.json");
+    assert_eq!(file_name(None, all.without_extensions()), "raftbank-run.json");
     assert_eq!(file_name(Some("../Fri day/ÄÖ?"), all), "raftbank-fri-day-ÄÖ.json");
     assert_eq!(file_name(Some("///"), one), "raftbank-run-without-persistent-vote.json");
     assert_eq!(file_name(None, three), "raftbank-run-without-3-rules.json");

@@ -118,7 +118,7 @@ pub(crate) fn remedy(world: &World, headline: &Headline) -> Option<Suggestion> {
         let settings = Settings { loss: 0, corruption: 0, ..*world.channel().settings() };
         offer(name, Command::Act(Action::Network { settings }))
     } else if world.load().is_on() {
-        offer("Stop the load", Command::Act(Action::Load { rate: LoadRate::OFF }))
+        offer("Stop the automatic payments", Command::Act(Action::Load { rate: LoadRate::OFF }))
     } else if world.chaos() != Chaos::Off {
         offer("Stop the random faults", Command::Act(Action::Chaos { strength: Chaos::Off }))
     } else {

@@ -147,6 +147,7 @@ impl Banner {
             Self::Superseded => {
                 vec![FooterButton::new("Continue here", ButtonStyle::Main, Command::Reload)]
             }
+            Self::Elsewhere => vec![FooterButton::new("Use this copy", ButtonStyle::Main, dismiss)],
             _ => vec![FooterButton::new("Continue", ButtonStyle::Main, dismiss)],
         };
         Some(Notice {
@@ -175,7 +176,7 @@ impl Banner {
             Self::Elsewhere => (
                 "Open twice",
                 "Your bank is open in another tab. This is a copy, and it won’t be saved.",
-                "To continue here, close the other tab and reload.".into(),
+                "You can try things out in this copy. To work on the saved bank here, close the other tab and reload.".into(),
             ),
             Self::Superseded => (
                 "Open twice",

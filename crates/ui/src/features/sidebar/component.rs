@@ -2,6 +2,8 @@
 
 use super::{Actions, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
 use crate::model::command::Command;
+use crate::model::explanation::Explanation;
+use crate::model::further_reading::FurtherReading;
 use crate::model::pointer::Pointer;
 use crate::model::queries::rules;
 use crate::widgets::press::press;
@@ -15,12 +17,44 @@ pub(crate) fn pointing_headline(text: &str, pointer: Option<&Pointer>) -> Html {
     html! { <h1 class="headline">{ pointing_words(text, pointer) }</h1> }
 }
 
-pub(crate) fn pointing_words(text: &str, pointer: Option<&Pointer>) -> Html {
+/// Renders a statement and its lighter reason, with the marked words in the first that has them.
+pub(crate) fn explained(Explanation { headline, reason, pointer }: &Explanation) -> Html {
+    let pointer = pointer.as_ref();
+    let in_reason = pointer.filter(|pointer| pointer.split(headline).is_none());
+    html! {
+        <>
+            { pointing_headline(headline, pointer) }
+            <p class="guide-reason">{ pointing_words(reason, in_reason) }</p>
+        </>
+    }
+}
+
+fn pointing_words(text: &str, pointer: Option<&Pointer>) -> Html {
     match pointer.and_then(|pointer| pointer.split(text)) {
         Some([before, marked, after]) => {
             html! { <>{ words(before) }<mark>{ words(marked) }</mark>{ words(after) }</> }
         }
         None => words(text),
+    }
+}
+
+/// Renders the links to a decision's rule, and something after them.
+pub(crate) fn further_reading(
+    reading: &FurtherReading,
+    extra: Html,
+    send: &Callback<Command>,
+) -> Html {
+    let link = |(words, command): &(&'static str, Command)| {
+        html! { <button type="button" class="why" onclick={press(send, command.clone())}>{ *words }</button> }
+    };
+    html! {
+        <p class="further-reading">
+            <>{ for reading.source.iter().map(|(words, address)| html! {
+                <a class="why" target="_blank" rel="noopener" href={*address}>{ words }</a>
+            }) }</>
+            <>{ for reading.links.iter().map(link) }</>
+            { extra }
+        </p>
     }
 }
 

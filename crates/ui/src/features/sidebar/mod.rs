@@ -10,7 +10,6 @@ pub(super) mod lie;
 pub(crate) mod receipt;
 pub(crate) mod recovery;
 pub(crate) mod rescue;
-pub(crate) mod rules;
 pub(crate) mod start;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -8,6 +8,7 @@ use crate::text::prose::{
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::{capitalize, list, plural};
+use raftbank_why::decision::{self, Decisions};
 
 /// The most groups of absent servers that a headline names. Beyond that, it counts them.
 const GROUPS_MAX: usize = 2;
@@ -156,6 +157,17 @@ impl Headline {
             }
             _ => format!("{} {} unavailable", names(&absent), tense.be(absent.len())),
         }
+    }
+
+    /// Says how the leader has won its term, if the trace still shows that.
+    pub(crate) fn election(&self, simulation: &Simulation) -> Option<String> {
+        let (Claim::Leads(leader), [], 2..) = (&self.leadership, &self.rivals[..], self.members)
+        else {
+            return None;
+        };
+        let term = simulation.world().server(*leader)?.raft().term();
+        let won = Decisions::new(simulation.world(), simulation.trace()).win(*leader, term)?;
+        Some(won.wording(decision::Tense::Past).text())
     }
 
     /// Explains the headline in two sentences. `simulation` must be the one that it describes.

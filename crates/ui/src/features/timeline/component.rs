@@ -8,6 +8,7 @@ pub use track::TrackView;
 use super::clock_note::ClockNote;
 use super::{RunTab, SPEEDS, Speed, Tab, TimelineBar};
 use crate::model::command::{Command, SearchCommand, Travel};
+use crate::model::shortcuts::Stride;
 use crate::model::workspace::axis::Window;
 use crate::text::decimal::{tenths, whole};
 use crate::widgets::press::press;
@@ -36,7 +37,7 @@ pub(crate) fn timeline_bar(
         Speed::Auto => Command::AutoSpeed(true),
         Speed::Fixed(index) => Command::Speed(index),
     });
-    let step_back = Command::Travel(Travel::StepBack);
+    let step_back = Command::Travel(Travel::StepBack(Stride::Decision));
     html! {
         <section class={classes!("time", note.map(|_| "noted"), waits.then_some("waits"))} aria-label="Timeline">
             { branches(timeline, send) }
@@ -44,7 +45,7 @@ pub(crate) fn timeline_bar(
             if !playing || timeline.is_past {
                 <span class="nudge" data-repeats="">
                     { icon_button("", Icon::StepBack, "Step back", press(send, step_back)) }
-                    { icon_button("", Icon::Step, "Step", press(send, Command::Step)) }
+                    { icon_button("", Icon::Step, "Step", press(send, Command::Step(Stride::Decision))) }
                 </span>
             }
             <span class="clock"><span class="sr">{ "Virtual time " }</span>{ &timeline.now }{ " " }<small>{ timeline.unit }</small></span>

@@ -16,15 +16,18 @@ const PHONE_ROWS: usize = 5;
 pub(crate) struct Props {
     pub tracker: Rc<Tracker>,
     pub pointed: Option<Target>,
+    /// Whether it is only its title and its status.
+    #[prop_or_default]
+    pub is_line: bool,
     pub send: Callback<Command>,
 }
 
 #[component]
-pub(crate) fn TrackerView(Props { tracker, pointed, send }: &Props) -> Html {
+pub(crate) fn TrackerView(Props { tracker, pointed, is_line, send }: &Props) -> Html {
     let pointed = pointed.and_then(|target| tracker.row_of(target));
     let rows = tracker.rows.iter().zip(tracker.ranks(pointed.unwrap_or_else(|| tracker.focus())));
     html! {
-        <section class={classes!("tracker", tracker.request.is_none().then_some("is-empty"))} aria-label="Payment">
+        <section class={classes!("tracker", tracker.request.is_none().then_some("is-empty"), is_line.then_some("is-line"))} aria-label="Payment">
             <h2>
                 if let Some(id) = tracker.request {
                     <button type="button" title="Show the details" onclick={press(send, Command::Select(Some(Selection::Request(id))))}>{ &tracker.title }</button>
@@ -33,7 +36,9 @@ pub(crate) fn TrackerView(Props { tracker, pointed, send }: &Props) -> Html {
                     { &tracker.title }
                 }
             </h2>
-            <ol>{ for rows.map(|(row, rank)| list_item(row, rank, pointed.is_some() && rank == 0)) }</ol>
+            if !is_line {
+                <ol>{ for rows.map(|(row, rank)| list_item(row, rank, pointed.is_some() && rank == 0)) }</ol>
+            }
         </section>
     }
 }

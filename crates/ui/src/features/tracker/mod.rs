@@ -149,6 +149,11 @@ impl Tracker {
         })
     }
 
+    /// Whether its request still waits for a step.
+    pub(crate) fn is_open(&self) -> bool {
+        self.rows.iter().any(|row| row.state == RowState::Current)
+    }
+
     /// Returns the position of the row to show if there is room for only one.
     pub(crate) fn focus(&self) -> usize {
         let current = self.rows.iter().position(|row| row.state == RowState::Current);

@@ -5,7 +5,6 @@
 
 use super::{Row, RowState};
 use crate::model::queries::is_refused_in;
-use crate::model::standing::members;
 use crate::model::workspace::requests::CHECK_BALANCE;
 use crate::text::prose::holders;
 use raftbank_bank::bank::{Operation, Outcome, Verdict, refusals};
@@ -209,7 +208,7 @@ impl Builder<'_> {
     /// Lists the step that is under way, in the present tense, and those up to the commit. Returns
     /// `None` if only the reply is missing.
     fn steps_to_decision(&mut self) -> Option<Vec<Row>> {
-        let RequestProgress { request, milestones, mining, .. } = self.progress;
+        let RequestProgress { request, milestones, mining, in_flight, copies, .. } = self.progress;
         let replicating = milestones.iter().rev().find_map(|(_, milestone)| match milestone {
             Milestone::Mined(MinedBlock {
                 fate: BlockFate::Replicating(copies), block, ..
@@ -230,25 +229,24 @@ impl Builder<'_> {
                 ]
             });
         }
-        let stage = mining.map_or_else(self.locate, |(miner, index)| Stage::Mining(miner, index));
-        let mut steps = vec![whereabouts(stage, request.id.client)?];
+        // A majority may have the block, although no leader can commit it now.
+        if let Some(copies) = copies.as_ref().filter(|copies| copies.is_quorum()) {
+            self.add_majority(copies);
+            return Some(vec![row(RowState::Current, "Waiting for a leader to commit it")]);
+        }
+        let current = match (mining, in_flight) {
+            (Some((miner, index)), _) => {
+                whereabouts(Stage::Mining(*miner, *index), request.id.client)?
+            }
+            (_, Some(index)) => row(RowState::Current, format!("Block {index} is on its way")),
+            _ => whereabouts((self.locate)(), request.id.client)?,
+        };
+        let mut steps = vec![current];
         if request.operation != Operation::Balance {
-            // A majority may have the block, although its leader does not hear that.
-            let is_replicated = matches!(stage, Stage::InLog(..))
-                && milestones.iter().any(|(_, milestone)| is_on_majority(self.world, milestone));
-            steps.extend((!is_replicated).then(|| row(RowState::Later, REPLICATED)));
-            steps.push(row(RowState::Later, COMMITTED));
+            steps.extend([row(RowState::Later, REPLICATED), row(RowState::Later, COMMITTED)]);
         }
         Some(steps)
     }
-}
-
-/// Whether a milestone is that of a stranded block which a quorum holds.
-fn is_on_majority(world: &World, milestone: &Milestone) -> bool {
-    let Milestone::Mined(MinedBlock { fate: BlockFate::Stranded(holders), .. }) = milestone else {
-        return false;
-    };
-    Tally::of(&members(world), |id| holders.contains(&id)).is_quorum()
 }
 
 /// Says where a request is. Returns `None` if the bank has decided it.

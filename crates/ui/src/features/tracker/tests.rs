@@ -44,7 +44,7 @@ fn the_steps_of_a_payment_stay_and_fill_in() {
         Alice pays Bob 10: pending
           Done: Sent to S2
           Done: Mined into block 2  408 tries
-          Current: Replicating: on 0 of the 3 needed
+          Current: Replicating: on 1 of the 3 needed
           Later: Committed
           Later: Reply delivered to Alice
         Alice pays Bob 10: committed

@@ -14,14 +14,15 @@ pub(crate) fn name(action: &Action) -> String {
         Action::Restart { server } => format!("{server} restarts"),
         Action::Isolate { server } => format!("{server} is cut off"),
         Action::Partition { .. } => "The network is partitioned".to_owned(),
-        Action::Heal | Action::Unite => "The network heals".to_owned(),
+        Action::Heal => "The network heals".to_owned(),
+        Action::Unite => "The partition ends".to_owned(),
         Action::Cut { from, to } => format!("The link from {from} to {to} is cut"),
         Action::Mend { from, to } => format!("The link from {from} to {to} is restored"),
         Action::Submit { client, operation: Operation::Transfer { .. }, .. } => {
             format!("{client} pays")
         }
         Action::Submit { client, .. } => format!("{client} checks the balance"),
-        Action::Load { .. } => "The load changes".to_owned(),
+        Action::Load { .. } => "Automatic payments change".to_owned(),
         Action::Chaos { .. } => "Random faults change".to_owned(),
         Action::Network { .. } => "The network changes".to_owned(),
         Action::Link { from, to, .. } => format!("The link from {from} to {to} changes"),
@@ -99,7 +100,7 @@ mod tests {
             ("clock S1 150%", "S1’s clock changes to 150% speed"),
             ("delay m4 1500ms", "A message is late by 1.5 s"),
             ("disk S1 800ms", "S1’s disk syncs in 800 ms"),
-            ("load 5/s", "The load changes: 5/s"),
+            ("load 5/s", "Automatic payments change: 5/s"),
         ] {
             assert_eq!(describe(&parse_action(action).unwrap()), expected);
         }

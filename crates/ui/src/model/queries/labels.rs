@@ -5,8 +5,9 @@ use raftbank_bank::base::{Endpoint, MessageId};
 use raftbank_bank::server::{Packet, PacketKind};
 use raftbank_raft::{AppendOutcome, Flow, Message};
 use raftbank_sim::sim::view::message_kind;
-use raftbank_sim::sim::{Flight, World};
+use raftbank_sim::sim::{Flight, Simulation, World};
 use raftbank_view::MessageKind;
+use raftbank_why::decision::Decisions;
 use std::cmp::Reverse;
 
 /// A kind of message that is labelled.
@@ -18,17 +19,20 @@ pub(crate) enum Topic {
     Stored,
     VoteRequest,
     Vote,
+    /// A refused vote, or a rejected append.
+    Refusal,
     Heartbeat,
 }
 
 impl Topic {
-    pub(crate) const ALL: [Self; 7] = [
+    pub(crate) const ALL: [Self; 8] = [
         Self::Request,
         Self::Reply,
         Self::Block,
         Self::Stored,
         Self::VoteRequest,
         Self::Vote,
+        Self::Refusal,
         Self::Heartbeat,
     ];
 
@@ -39,7 +43,8 @@ impl Topic {
             MessageKind::Entries(..) => Self::Block,
             MessageKind::Stored(_) if !confirms_old_blocks(world, flight) => Self::Stored,
             MessageKind::VoteRequest => Self::VoteRequest,
-            MessageKind::VoteReply => Self::Vote,
+            MessageKind::VoteGranted => Self::Vote,
+            MessageKind::VoteRefused | MessageKind::Rejection => Self::Refusal,
             _ if flight.packet.kind() == PacketKind::Heartbeat => Self::Heartbeat,
             _ => return None,
         })
@@ -59,10 +64,6 @@ pub(crate) fn confirms_old_blocks(world: &World, flight: &Flight) -> bool {
     progress.is_some_and(|progress| {
         matches!(progress.flow(), Flow::Probe { .. }) && match_index < progress.next_index()
     })
-}
-
-pub(crate) fn is_pre_vote(flight: &Flight) -> bool {
-    matches!(flight.packet.kind(), PacketKind::PreVoteRequest | PacketKind::PreVoteReply)
 }
 
 /// Chooses one message of each topic: a `preferred` one, or else the one that was sent first. Among
@@ -101,24 +102,34 @@ pub(crate) fn text(flight: &Flight) -> String {
                 return format!("Store blocks {}–{}", first.height(), last.height());
             }
         },
-        // A pre-vote only asks "Could I win?", so its reply promises nothing.
         Packet::Raft(Message::RequestVoteReply(reply), _) => {
-            match (reply.pre_vote, reply.granted) {
-                (true, true) => "You could",
-                (true, false) => "No",
-                (false, true) => "Vote granted",
-                (false, false) => "Vote refused",
+            match (reply.granted, reply.pre_vote) {
+                (true, true) => "I would",
+                (true, false) => "Vote granted",
+                (false, _) => "No",
             }
+        }
+        Packet::Raft(Message::AppendEntriesReply(reply), _)
+            if !matches!(reply.outcome, AppendOutcome::Accepted { .. }) =>
+        {
+            "No"
         }
         packet => match packet.kind() {
             PacketKind::Snapshot => "Snapshot",
             PacketKind::VoteRequest => "Vote for me",
-            PacketKind::PreVoteRequest => "Could I win?",
+            PacketKind::PreVoteRequest => "Would you vote for me?",
             PacketKind::TimeoutNow => "Take over",
             _ => "Stored",
         },
     };
     fixed.to_owned()
+}
+
+/// Returns the label of a refusal with its reason, if the trace shows that.
+pub(crate) fn refusal(simulation: &Simulation, message: MessageId) -> Option<String> {
+    let world = simulation.world();
+    Topic::of(world, world.flight(message)?).filter(|topic| *topic == Topic::Refusal)?;
+    Decisions::new(world, simulation.trace()).behind(message)?.refusal()
 }
 
 /// Like [`text`], and adds the serial number to a request or its reply: `Pay Bob 10 (#1)`.

@@ -6,6 +6,7 @@ pub(crate) mod action_text;
 pub(crate) mod actions;
 pub(crate) mod breaches;
 mod condition;
+pub(crate) mod event_text;
 pub(crate) mod faults;
 pub(crate) mod glossary;
 pub(crate) mod invariants;

@@ -24,6 +24,13 @@ pub(crate) fn are_safe(rules: Rules) -> bool {
     rules.off().all(|rule| Rule::EXTENSIONS.contains(&rule))
 }
 
+/// Returns the rules that are reported as off. With both extensions off, a bank is Raft as in the paper,
+/// and misses neither.
+pub(crate) fn missing(rules: Rules) -> impl Iterator<Item = Rule> {
+    let lacks_extensions = rules == rules.without_extensions();
+    rules.off().filter(move |rule| !(lacks_extensions && Rule::EXTENSIONS.contains(rule)))
+}
+
 fn texts(rule: Rule) -> [&'static str; 2] {
     match rule {
         Rule::ElectionRestriction => [
@@ -83,5 +90,20 @@ fn texts(rule: Rule) -> [&'static str; 2] {
             "Sign every payment, vote, block and answer (not part of Raft).",
             "A lie can’t be proved.",
         ],
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_papers_raft_misses_no_rule() {
+        let one = Rules::ALL_ON.without(Rule::PreVote);
+        let paper = Rules::ALL_ON.without_extensions();
+        let broken = paper.without(Rule::PersistentVote);
+        let all = [Rules::ALL_ON, one, paper, broken];
+        assert_eq!(all.map(|rules| missing(rules).count()), [0, 1, 0, 1]);
+        assert_eq!(all.map(are_safe), [true, true, true, false]);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::repair::is_repairing;
 use raftbank_bank::bank::Operation;
-use raftbank_bank::base::ServerId;
+use raftbank_bank::base::{Rule, ServerId};
 use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -15,7 +15,7 @@ pub(crate) enum Awaited {
     Payment,
     BalanceCheck,
     Repair,
-    /// A leader can be elected, or one that cannot commit has not stepped down.
+    /// A leader can be elected, or check-quorum will depose one that cannot commit.
     Election,
     /// A block is not mined yet, or a server that the leader reaches has not committed it.
     Block,
@@ -45,13 +45,15 @@ impl Awaited {
 
     /// Returns the election or the block that is awaited, apart from any request or repair.
     fn of_raft(world: &World, except: Option<ServerId>) -> Option<Self> {
-        // Leadership is settled once the only running leader can commit.
+        // Without check-quorum, a leader that is cut off stays one for ever.
         let view = world.view();
         let running_leaders = || world.leaders().filter(|leader| view.is_running(leader.id()));
-        if running_leaders().any(|leader| !view.can_commit(leader.id())) {
+        let is_stuck = |leader: &&Server| !view.can_commit(leader.id());
+        let checks_quorum = world.config().rules.is_on(Rule::CheckQuorum);
+        if checks_quorum && running_leaders().any(|leader| is_stuck(&leader)) {
             return Some(Self::Election);
         }
-        let Some(leader) = running_leaders().next() else {
+        let Some(leader) = running_leaders().find(|leader| !is_stuck(leader)) else {
             return (!view.connected_voters().is_empty()).then_some(Self::Election);
         };
 

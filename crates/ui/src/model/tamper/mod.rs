@@ -55,8 +55,10 @@ pub(crate) enum TamperCommand {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Tampering {
     pub server: ServerId,
-    /// The block before the edit.
+    /// The bank's block, with which the edit is compared.
     pub original: Block,
+    /// The server's block when the edit began. It differs if the server has an earlier forgery.
+    pub held: Block,
     /// Its parent block, and the ledger after that parent.
     pub before: (Block, Ledger),
     /// The amount of each payment, as typed.
@@ -103,9 +105,18 @@ impl Tampering {
     pub(crate) fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
         let logs = Logs::of(world);
         let log = logs.get(server)?;
-        let original = logs.at(log, index).block()?;
-        let payments = &original.body().transactions;
-        if index <= log.base || payments.is_empty() {
+        let held = logs.at(log, index).block()?;
+
+        // One leader mines one block at each index, so a second one of its term is a forgery.
+        let real = |block: &Block| {
+            logs.agreed(block.height()).filter(|real| real.term() == block.term() && real != block)
+        };
+        let original = real(&held).unwrap_or_else(|| held.clone());
+        let later = (index.0..).map_while(|index| logs.at(log, Index(index)).block());
+        let mined = later.take_while(|block| real(block).is_some()).collect();
+        let payments = &held.body().transactions;
+        let has_same_payments = payments.len() == original.body().transactions.len();
+        if index <= log.base || payments.is_empty() || !has_same_payments {
             return None;
         }
         let amounts = payments.iter().map(|payment| payment.amount.to_string()).collect();
@@ -113,9 +124,10 @@ impl Tampering {
         Some(Self {
             server,
             original,
+            held,
             before,
             amounts,
-            mined: Vec::new(),
+            mined,
             mining: None,
             restore: Vec::new(),
             chosen: 0,
@@ -136,7 +148,7 @@ impl Tampering {
     /// Whether the server still holds the block that this unwritten edit is about.
     pub(crate) fn has_original(&self, logs: &Logs) -> bool {
         let log = logs.get(self.server).filter(|log| self.height() > log.base);
-        log.and_then(|log| logs.at(log, self.height()).block()).as_ref() == Some(&self.original)
+        log.and_then(|log| logs.at(log, self.height()).block()).as_ref() == Some(&self.held)
     }
 
     /// Whether the edit was written and is still on the disk.

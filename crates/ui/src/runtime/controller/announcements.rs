@@ -1,18 +1,18 @@
 //! Chooses what a screen reader hears after each update.
 
 use super::Controller;
-use crate::features::attacks::guide::Explanation;
 use crate::features::lesson::tour;
 use crate::features::sidebar::announce;
+use crate::model::explanation::Explanation;
 use raftbank_scenario::prose;
 use raftbank_text::sentence;
 
 impl Controller {
-    /// Announces what has happened since the last call. The guide and the tour word that themselves, and
-    /// it must not be heard twice.
-    pub(super) fn announce_news(&mut self, guide: Option<&Explanation>) {
+    /// Announces what has happened since the last call. The guide, the tour and a step to a decision word
+    /// that themselves, and it must not be heard twice.
+    pub(super) fn announce_news(&mut self, said: Option<&Explanation>) {
         let news = self.news_of_run();
-        let news = match self.explanation(guide) {
+        let news = match self.explanation(said) {
             Some(explanation) => self.unheard(explanation),
             None => news,
         };
@@ -37,11 +37,11 @@ impl Controller {
         run.attacks.announcement(&run.branches, attacker, last_seen)
     }
 
-    /// Returns what the guide or the tour's step says: the title of its sandbox, its headline, and the
-    /// text below that.
-    fn explanation(&self, guide: Option<&Explanation>) -> Option<[String; 3]> {
+    /// Returns what the sidebar explains, or else the tour's step: the title of its sandbox, its
+    /// headline, and the text below that.
+    fn explanation(&self, said: Option<&Explanation>) -> Option<[String; 3]> {
         let world = self.simulation().world();
-        if let Some(Explanation { headline, reason, .. }) = guide.cloned() {
+        if let Some(Explanation { headline, reason, .. }) = said.cloned() {
             let title = self.sandbox().map(|sandbox| sentence(&sandbox.title(world)));
             return Some([title.unwrap_or_default(), headline, reason]);
         }

@@ -38,7 +38,7 @@ impl Controller {
             self.session.undo = None;
         }
         self.clear_sidebar();
-        self.leave_guide();
+        self.end_guides_step();
         let own = &self.session.run;
         let history = own.branches.live().history();
         let Some(kind) = next else {
@@ -47,12 +47,31 @@ impl Controller {
             self.screen.announcement = headline.unwrap_or_default().into();
             return self.skip_announcements();
         };
-        if let Some(sandbox) = Sandbox::needed(kind, history.tip(), &own.attacks.sequence) {
+        let sandbox = Sandbox::needed(kind, history.tip(), &own.attacks.sequence);
+        self.session.own_bank().attacks.sequence.begin(kind);
+        if let Some(sandbox) = sandbox {
             self.enter(sandbox);
         }
         self.session.run.attacks.plan = Some(Plan::new(kind, self.simulation().world()));
         self.lead_step(kind);
         self.play(true);
+    }
+
+    /// Leaves a sandbox for the step before it. That is played again if it had a sandbox too.
+    pub(super) fn return_to_previous_step(&mut self) {
+        let Some(previous) = self.previous_step() else { return };
+        self.close_imported();
+        self.session.undo = None;
+        self.clear_sidebar();
+        let own = self.session.own_bank();
+        let bank = own.branches.live().history().tip();
+        if Sandbox::needed(previous, bank, &own.attacks.sequence).is_some() {
+            own.attacks.sequence.forget_from(previous.number());
+            self.begin_next_attack();
+        } else {
+            own.attacks.sequence.forget_from(previous.number() + 1);
+            own.attacks.guide = own.attacks.transcript.last().map(Guide::resting_at);
+        }
     }
 
     fn enter(&mut self, sandbox: Sandbox) {
@@ -119,6 +138,7 @@ impl Controller {
         let run = &mut self.session.run;
         let Some(mut plan) = run.attacks.plan.take() else { return false };
         let mut guide = run.attacks.guide.take();
+        let transcript = std::mem::take(&mut run.attacks.transcript);
         let row = run.attacks.row_of(plan.kind, run.kind.sandbox());
         let has_result = row.as_ref().is_some_and(|row| row.completes.is_some());
         let step = plan.advance(run.branches.shown(), has_result);
@@ -131,6 +151,7 @@ impl Controller {
                 commands.into_iter().for_each(|command| self.tamper(command))
             }
             Some(Step::Finish) => {
+                self.session.own_bank().attacks.sequence.end(plan.kind);
                 guide.iter_mut().for_each(|guide| guide.finish(&self.scene(), row.as_ref()))
             }
             Some(Step::GiveUp) => {
@@ -140,6 +161,7 @@ impl Controller {
         }
         self.session.run.attacks.plan = goes_on.then_some(plan);
         self.session.run.attacks.guide = guide;
+        self.session.run.attacks.transcript = transcript;
         has_stepped && goes_on
     }
 
@@ -196,7 +218,14 @@ impl Controller {
         let attacker = self.attacker()?;
         let panel = self.session.run.attacks.panel(attacker)?;
         let has_next = self.is_guided() && extent != Extent::NewestRow;
-        Some(Rc::new(Panel { extent, next: has_next.then(|| self.next_button()), ..panel }))
+        let step = self.session.run.attacks.guide.as_ref().and_then(Guide::step);
+        let is_loss_past = step == Some(Kind::RuleOn) && panel.score.has_lost_only_elsewhere();
+        Some(Rc::new(Panel {
+            extent,
+            is_loss_past,
+            next: has_next.then(|| self.next_button()),
+            ..panel
+        }))
     }
 
     fn next_button(&self) -> Next {
@@ -209,7 +238,12 @@ impl Controller {
             }
             None => Next::of(&own.attacks.sequence, own.branches.live().history().tip(), world),
         };
-        next.or_way_back(&run.branches)
+        if let Some(command) = self.way_forward() {
+            return Next { offer: Some(("Read on".to_owned(), command)), ..next };
+        }
+        let next = next.or_way_back(&run.branches);
+        let is_left = run.attacks.guide.is_none() && run.attacks.plan.is_none();
+        if is_left && self.sandbox().is_none() { next.into_link() } else { next }
     }
 
     /// Builds the ending, while it takes the place of the bank's state in the sidebar.

@@ -110,19 +110,22 @@ impl Controller {
             Command::Resized => self.measure_window(),
 
             // These move through time, or change how fast it passes.
-            Command::Play(true) | Command::Step | Command::PlayToNextMark | Command::Lesson(_)
+            Command::Play(true)
+            | Command::Step(_)
+            | Command::PlayToNextMark
+            | Command::Lesson(_)
                 if self.waits_for_student() =>
             {
                 self.remind_of_student()
             }
-            Command::Play(true) | Command::Step
+            Command::Play(true) | Command::Step(_)
                 if self.is_in_script() && self.awaits_first_answer() =>
             {
                 self.remind_of_question()
             }
             Command::Play(true) => self.resume(),
             Command::Play(false) => self.play(false),
-            Command::Step => self.step_to_next_event(),
+            Command::Step(stride) => self.step_forward(stride),
             Command::PlayToNextMark => self.play_to_next_event(),
             Command::Speed(index) => self.set_speed(Speed::fixed(index)),
             Command::AutoSpeed(is_on) => self.set_auto_speed(is_on),
@@ -132,6 +135,7 @@ impl Controller {
             // These change the run, or replace it.
             Command::Act(action) => self.press_action(action),
             Command::NextAttack => self.begin_next_attack(),
+            Command::PreviousAttack => self.return_to_previous_step(),
             Command::Settings(command) => self.settings_command(command),
             Command::Rejoin(server) => self.rejoin(server),
             Command::Tamper(command) => self.tamper_by_hand(command),

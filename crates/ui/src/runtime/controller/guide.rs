@@ -4,11 +4,12 @@
 //! acts by hand.
 
 use super::Controller;
-use crate::features::attacks::guide::{GuidePage, Scene};
-use crate::features::attacks::{Guide, Kind, Plan, suits_guide};
+use crate::features::attacks::guide::{GuidePage, Scene, Transcript};
+use crate::features::attacks::{Guide, Kind, Plan, Sandbox, suits_guide};
 use crate::features::narrator::Narration;
 use crate::features::timeline::Speed;
 use crate::features::timeline::auto_speed::Reading;
+use crate::model::command::{Command, Travel};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 
@@ -27,8 +28,13 @@ impl Controller {
         self.screen.state.strip = self.screen.state.strip.rewound();
     }
 
-    /// Gives the headline back to the cluster. *Next* stays where it is.
+    /// Gives the headline back to the cluster, and forgets the guide's pages.
     pub(super) fn leave_guide(&mut self) {
+        self.session.run.attacks.transcript = Transcript::default();
+        self.end_guides_step();
+    }
+
+    pub(super) fn end_guides_step(&mut self) {
         self.session.run.attacks.guide = None;
         if self.is_guided() && !std::mem::replace(&mut self.screen.has_met_guide, true) {
             self.platform.storage_set(MET_KEY, "met");
@@ -50,8 +56,44 @@ impl Controller {
             && let Some(mut guide) = self.session.run.attacks.guide.take()
         {
             guide.follow(&self.scene(), self.platform.clock_ms());
-            self.session.run.attacks.guide = Some(guide);
+            // The forgery's pictures are the Tamper panel's, which no moment of the run brings back.
+            let page = guide.page(None).filter(|_| guide.step() != Some(Kind::Forgery));
+            let (turn, attacks) = (self.simulation().world().turn(), &mut self.session.run.attacks);
+            page.into_iter().for_each(|page| attacks.transcript.record(turn, page));
+            attacks.guide = Some(guide);
         }
+    }
+
+    /// Returns the command of *Back*: to the page before, or out of a sandbox to the step before.
+    fn way_back(&self, guide: &Guide) -> Option<Command> {
+        guide.step()?;
+        let before = self.session.run.attacks.transcript.before(self.simulation().world().turn());
+        match before {
+            Some(turn) => Some(Command::Travel(Travel::ToTurn(turn))),
+            None => self.previous_step().map(|_| Command::PreviousAttack),
+        }
+    }
+
+    /// Returns the step before a sandbox's, if that can be played again or its result is still known.
+    pub(super) fn previous_step(&self) -> Option<Kind> {
+        let (own, previous) = (self.session.own_run(), self.sandbox()?.kind()?.previous()?);
+        let bank = own.branches.live().history().tip();
+        let is_replayed = Sandbox::needed(previous, bank, &own.attacks.sequence).is_some();
+        (is_replayed || own.attacks.transcript.last().is_some()).then_some(previous)
+    }
+
+    /// Returns the command of *Next* while an earlier page of the guide is shown.
+    pub(super) fn way_forward(&self) -> Option<Command> {
+        self.earlier_page()?;
+        let after = self.session.run.attacks.transcript.after(self.simulation().world().turn());
+        Some(Command::Travel(after.map_or(Travel::Now, Travel::ToTurn)))
+    }
+
+    /// Returns the page that the guide had at the past moment that is shown.
+    fn earlier_page(&self) -> Option<&GuidePage> {
+        let attacks = &self.session.run.attacks;
+        attacks.guide.as_ref().filter(|_| self.branches().viewed().looks_back())?;
+        attacks.transcript.at(self.simulation().world().turn())
     }
 
     /// Whether the visitor's own bank is shown, and *Next* would begin with its first step.
@@ -82,7 +124,9 @@ impl Controller {
     /// Builds the guide's page, unless something else has the sidebar. The guide covers only the Tamper
     /// panel or the alarm that its own step has brought about, and links to that.
     pub(super) fn shown_guide(&self) -> Option<GuidePage> {
-        let guide = self.guide().filter(|_| !self.is_looking_elsewhere())?;
+        let is_in_view = self.screen.display == Display::Page && !self.is_looking_elsewhere();
+        let guide = self.session.run.attacks.guide.as_ref();
+        let guide = guide.filter(|_| is_in_view && self.is_guided())?;
         let tampering = self.screen.state.tampering.as_deref();
         let is_shown = match (self.narration(), tampering, guide.step()) {
             (Narration::Bank(_), None, _) => true,
@@ -92,7 +136,13 @@ impl Controller {
             }
             _ => false,
         };
-        guide.page(tampering).filter(|_| is_shown)
+        let page = match self.earlier_page() {
+            _ if !is_shown => return None,
+            // A link leads to the evidence of the present.
+            Some(earlier) => GuidePage { link: None, ..earlier.clone() },
+            None => self.guide()?.page(tampering)?,
+        };
+        Some(GuidePage { back: self.way_back(guide), ..page })
     }
 
     /// Whether the visitor has opened or selected something that is not a step's text.

@@ -31,6 +31,7 @@ mod clock;
 mod commands;
 mod compare;
 mod course;
+mod decisions;
 mod frame;
 mod guide;
 mod hand_in;

@@ -6,6 +6,7 @@ use crate::features::banks::SaveStatus;
 use crate::features::branches::Comparison;
 use crate::features::chain_strip::Strip;
 use crate::features::compare::CompareView;
+use crate::features::decisions::{Current, DecisionList};
 use crate::features::diagram::controls::Controls;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
@@ -14,13 +15,14 @@ use crate::features::race::branches::RaceView;
 use crate::features::settings::SettingsSummary;
 use crate::features::share::print::Printout;
 use crate::features::share::{Share, window_title};
-use crate::features::sidebar::{Actions, Marking, rules};
+use crate::features::sidebar::{Actions, Marking};
 use crate::features::timeline::Playback;
 use crate::features::timeline::TimelineBar;
 use crate::features::timeline::clock_note::ClockNote;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
 use crate::model::pointer::Target;
+use crate::model::queries::rules;
 use crate::model::selection::UiState;
 use crate::model::standing::members;
 use crate::platform::address::{Display, Tool};
@@ -44,12 +46,16 @@ pub(crate) struct PageModel {
     pub compare_width: u32,
     pub state: UiState,
     pub playback: Playback,
+    /// Whether the visitor has stepped or jumped to the moment that is shown.
+    pub is_stepping: bool,
     /// The reason to point out that the clock stands still, if there is one.
     pub clock_note: Option<ClockNote>,
     /// Whether what is shown is saved.
     pub status: SaveStatus,
     pub settings: Rc<SettingsSummary>,
     pub narration: Rc<Narration>,
+    /// The latest decisions, while the sidebar has the bank's standing.
+    pub decisions: Option<Rc<DecisionList>>,
     pub marking: Option<Marking>,
     /// The label of the button in a lesson that leads to another student's workbook.
     pub other_student: Option<String>,
@@ -96,10 +102,16 @@ pub(crate) struct Details {
 }
 
 impl PageModel {
-    /// Whether the sidebar offers Play for something that waits. A challenge has its own button.
+    /// Whether the sidebar offers Play for something that waits. A challenge has its own button, and
+    /// whoever steps through the decisions has paused on purpose.
     pub(crate) fn offers_play(&self) -> bool {
         let has_button = self.narration.challenge().is_some_and(|page| page.asks_for_play);
-        matches!(self.clock_note, Some(ClockNote::Waits(_))) && !has_button
+        matches!(self.clock_note, Some(ClockNote::Waits(_))) && !has_button && !self.is_stepping
+    }
+
+    /// Returns the decision that has the headline.
+    pub(crate) fn current_decision(&self) -> Option<&Current> {
+        self.decisions.as_ref()?.current.as_ref()
     }
 
     /// Returns the inspector as a card over the diagram, if the narration leaves it no other place.
@@ -144,6 +156,7 @@ impl Controller {
             details,
             sidebar: Sidebar::Narration,
             attacks: None,
+            decisions: None,
             actions: None,
             marking: self.marking().filter(|_| narration.is_lesson()),
             other_student: self
@@ -162,6 +175,7 @@ impl Controller {
                 reached: if self.is_advancing() { run.lag.shortfall() } else { None },
                 speed: run.speed,
             },
+            is_stepping: self.has_chosen_decision(),
             clock_note: self.clock_note(),
             status: self.save_status(),
             settings: Rc::new(SettingsSummary::of(world, self.session.undo_message())),
@@ -209,7 +223,6 @@ impl Controller {
             Some(Tool::Change(_)) => window_title(Some("Change Raft"), Rules::ALL_ON),
             Some(Tool::Grade(_)) => window_title(Some("Grade homework"), Rules::ALL_ON),
             Some(Tool::Race(_)) => window_title(Some("The race"), Rules::ALL_ON),
-            _ if rules::missing(rules).next().is_none() => window_title(name, Rules::ALL_ON),
             _ => window_title(name, rules),
         }
     }

@@ -18,9 +18,6 @@ use raftbank_sim::sim::World;
 /// [`raftbank_bank::disk::layout`].
 const SPEED_KEY: &str = "raftbank-speed";
 
-/// The limit on simulation steps without an event that one Step command skips.
-const QUIET_STEPS_MAX: u32 = 100_000;
-
 /// The step limit for skipping straight to the next timeline event.
 const SKIP_STEPS_MAX: u32 = 5_000;
 
@@ -108,23 +105,6 @@ impl Controller {
         self.session.run.lag = LagMeter::default();
         self.platform.record_progress(self.tip());
         self.advance_compared(self.platform.clock_ms() + WORK_MS);
-    }
-
-    /// Pauses, and runs up to the next event of the trace.
-    pub(super) fn step_to_next_event(&mut self) {
-        self.finish_seek();
-        // A lesson that waits at the end of a step would not let the run move.
-        let _ = self.resume_lesson();
-        self.play(false);
-        // Skip wake-ups that produce no event.
-        let seen = self.simulation().trace().last_id();
-        for _ in 0..QUIET_STEPS_MAX {
-            if !self.step_by(Time(u64::MAX)) || self.simulation().trace().last_id() != seen {
-                break;
-            }
-        }
-        self.platform.record_progress(self.tip());
-        self.sync_compared();
     }
 
     /// Plays up to the next timeline event, or skips there if already doing so. In a lesson, it

@@ -91,10 +91,9 @@ impl Room {
             }
 
             // An action's result depends on the selection, so `press` makes room for that.
-            Act(_) | All(_) | Rejoin(_) | NextAttack | Tamper(_) | ServerMenu(_) | Pay(_) => {
-                Self::BANK
-            }
-            Play(_) | Step | PlayToNextMark | Travel(_) | Jump(_) | Speed(_) | AutoSpeed(_) => {
+            Act(_) | All(_) | Rejoin(_) | NextAttack | PreviousAttack | Tamper(_)
+            | ServerMenu(_) | Pay(_) => Self::BANK,
+            Play(_) | Step(_) | PlayToNextMark | Travel(_) | Jump(_) | Speed(_) | AutoSpeed(_) => {
                 Self::BANK
             }
             Select(None) | Why(None) | ShowWorkspace(false) | Explain(_) | Blocks(_) | Strip(_)

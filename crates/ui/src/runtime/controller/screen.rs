@@ -4,6 +4,7 @@
 use super::backup::Backup;
 use super::page::Details;
 use super::{Controller, Effect};
+use crate::features::decisions::{Focus, Latest};
 use crate::features::diagram::menu::ServerMenu;
 use crate::features::lesson::step_view::StepView;
 use crate::features::narrator::Narrator;
@@ -40,6 +41,9 @@ pub(crate) struct Screen {
     pub(super) heard: [String; 3],
     /// The payment that the tracker shows.
     pub(crate) follower: Follower,
+    pub(super) decisions: Latest,
+    /// The last event after the visitor's last step, and what that step has led to.
+    pub(super) stepped: Option<(EventId, Focus)>,
     /// The workspace view that a lesson's step has opened.
     pub(super) step_view: StepView,
     /// The width of Compare's lanes, once it is measured.
@@ -72,6 +76,8 @@ impl Screen {
         self.narrator.rescue = rescue;
         self.shows_ending = false;
         self.follower = Follower::default();
+        self.decisions = Latest::default();
+        self.stepped = None;
         self.backup = Backup::Idle;
         self.server_menu = None;
         self.announced_up_to = EventId(0);

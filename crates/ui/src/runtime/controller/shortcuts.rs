@@ -25,8 +25,8 @@ impl Controller {
         Some(match shortcut {
             _ if self.projected_options().is_some() && !shortcut.keeps_slide() => return None,
             Shortcut::PlayOrPause => Command::Play(!self.is_playing()),
-            Shortcut::Step => Command::Step,
-            Shortcut::StepBack => Command::Travel(Travel::StepBack),
+            Shortcut::Step(stride) => Command::Step(stride),
+            Shortcut::StepBack(stride) => Command::Travel(Travel::StepBack(stride)),
             Shortcut::PreviousMark => Command::Travel(Travel::PreviousMark),
             Shortcut::NextMark => Command::Travel(Travel::NextMark),
             Shortcut::Now => Command::Travel(Travel::Now),

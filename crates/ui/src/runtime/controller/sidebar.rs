@@ -59,14 +59,15 @@ pub(crate) enum OpenPanel {
 }
 
 impl Controller {
-    /// Sets a page's sidebar, and as much of *Your attacks* as fits below it.
+    /// Sets a page's sidebar, and the decisions and as much of *Your attacks* as fit into it.
     pub(crate) fn fill_sidebar(&self, page: &mut PageModel) {
         page.sidebar = self.sidebar(page);
+        if matches!((&page.sidebar, &*page.narration), (Sidebar::Narration, Narration::Bank(_))) {
+            page.decisions = Some(Rc::new(self.decision_list()));
+        }
         let extent = match (&page.sidebar, &*page.narration) {
-            (Sidebar::Narration, Narration::Bank(_)) => Some(Extent::List),
-            (Sidebar::Narration, Narration::Alarm(_)) | (Sidebar::Guide(_), _) => {
-                Some(Extent::CountOnly)
-            }
+            (Sidebar::Narration, Narration::Bank(_) | Narration::Alarm(_))
+            | (Sidebar::Guide(_), _) => Some(Extent::CountOnly),
             // The check has a Next of its own.
             (Sidebar::Narration, Narration::SignatureCheck(_)) => None,
             _ if page.sandbox_line().is_some() => Some(Extent::CountOnly),
@@ -165,6 +166,7 @@ impl Controller {
             self.session.run.kind.is_own() && branches.viewed().id() == branches.live().id();
         let list =
             BankList::of(self.session.listing(), shows_own, self.platform.unix_seconds() * 1000);
+        let list = BankList { can_change: self.session.can_save(), ..list };
         if self.platform.is_storage_persistent() { list } else { list.warning_of_eviction() }
     }
 }

@@ -1,11 +1,9 @@
 //! Tells the stylesheets what the sidebar shows, so that no selector has to infer it.
 
 use super::{OpenPanel, PageModel, Sidebar};
-use crate::features::attacks::Extent;
 use crate::features::lesson::page::LessonPage;
 use crate::features::narrator::Narration;
 use crate::features::sidebar::Tone;
-use crate::features::tracker::RowState;
 
 /// The attributes of the sidebar's element, and what the page's grid must know about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +24,8 @@ pub(crate) enum Mode {
     Notice,
     Lesson,
     Bank,
+    /// A paused bank, whose latest decision has the headline.
+    Decision,
     Compare,
     Ending,
     Guide,
@@ -61,13 +61,12 @@ impl SidebarStyle {
         let step = narration.and_then(Narration::step);
         let attacks = page.attacks.as_deref();
         let next = attacks.and_then(|attacks| attacks.next.as_ref());
+        let next = next.filter(|next| next.link.is_none());
         let guide = if let Sidebar::Guide(guide) = &page.sidebar { Some(guide) } else { None };
-        let is_brief =
-            guide.is_none() && attacks.is_some_and(|attacks| attacks.extent != Extent::List);
+        let is_brief = attacks.is_some() && guide.is_none() && page.decisions.is_none();
         let is_ending = matches!(page.sidebar, Sidebar::Ending(_));
         let can_skip =
             step.and(page.marking.as_ref()).is_some_and(|marking| marking.skip.is_some());
-        let is_unfinished = |state| matches!(state, RowState::Current | RowState::Failed);
 
         let parts = [
             ("in-sandbox", page.sandbox_line().is_some()),
@@ -80,10 +79,9 @@ impl SidebarStyle {
             ("has-offer", narration.is_some_and(has_offer)),
             ("has-proof", narration.is_some_and(has_proof)),
             ("has-reason", matches!(narration, Some(Narration::Bank(bank)) if bank.why.is_open)),
-            ("has-open-request", page.tracker.rows.iter().any(|row| is_unfinished(row.state))),
+            ("has-open-request", page.tracker.is_open()),
             ("has-attacks", attacks.is_some() || is_ending),
             ("has-brief-attacks", is_brief),
-            ("has-results", has_results(page)),
         ];
 
         let has_selection = matches!(
@@ -121,6 +119,7 @@ impl SidebarStyle {
 impl Mode {
     fn of(page: &PageModel) -> Self {
         match (&page.sidebar, &*page.narration) {
+            _ if page.current_decision().is_some() => Self::Decision,
             (Sidebar::Narration, Narration::Bank(_)) => Self::Bank,
             (Sidebar::Narration, Narration::Lesson(_)) => Self::Lesson,
             (Sidebar::Narration | Sidebar::Branches(_), _) => Self::Notice,
@@ -143,6 +142,7 @@ impl Mode {
             Self::Notice => "notice",
             Self::Lesson => "lesson",
             Self::Bank => "bank",
+            Self::Decision => "decision",
             Self::Compare => "compare",
             Self::Ending => "ending",
             Self::Guide => "guide",
@@ -164,20 +164,12 @@ impl TrackerRoom {
             let has_move = tour.prompt.is_some() || tour.feedback.is_some();
             return Some(if has_move { Self::Hidden } else { Self::OneRow });
         };
-        let has_news = bank.news.is_some() && !bank.why.is_open;
-        let has_reason = has_news || bank.why.is_open;
+        let has_reason =
+            bank.news.is_some() || bank.why.is_open || page.current_decision().is_some();
         let has_remedy = bank.remedy.as_ref().is_some_and(|way| way.command.is_some());
         let has_frame = bank.title.tone != Tone::Live || !bank.footer.is_empty();
-        let is_empty = page.tracker.request.is_none();
-
-        // After a power cut there is news, and the attack's result needs the tracker's room.
-        Some(if has_reason && is_empty || has_news && has_results(page) {
-            Self::Hidden
-        } else if has_reason || has_remedy || has_frame || page.notice.is_some() {
-            Self::OneRow
-        } else {
-            Self::Rows
-        })
+        let is_crowded = has_reason || has_remedy || has_frame || page.notice.is_some();
+        Some(if is_crowded { Self::OneRow } else { Self::Rows })
     }
 
     /// Returns the value of `data-tracker`.
@@ -198,12 +190,6 @@ impl NextState {
             Self::Playing => "playing",
         }
     }
-}
-
-/// Whether *Your attacks* lists a row.
-fn has_results(page: &PageModel) -> bool {
-    let attacks = page.attacks.as_deref().filter(|attacks| attacks.extent != Extent::CountOnly);
-    attacks.is_some_and(|attacks| !attacks.score.rows.is_empty())
 }
 
 fn has_counters(narration: &Narration) -> bool {

@@ -22,18 +22,15 @@ const TURNS_PER_CLOCK_CHECK: u64 = 128;
 impl Controller {
     pub(super) fn travel(&mut self, travel: Travel) {
         // These count from the moment that the user has moved to.
-        if matches!(travel, Travel::StepBack | Travel::PreviousMark | Travel::NextMark) {
+        if matches!(travel, Travel::StepBack(_) | Travel::PreviousMark | Travel::NextMark) {
             self.finish_seek();
         }
         let turn = self.simulation().world().turn();
         let marks = self.branches().viewed().history().marks();
         match travel {
             Travel::To(time) => self.start_seek(Moment::Time(time)),
-            Travel::StepBack => {
-                if let Some(before) = self.simulation().event_turn().checked_sub(1) {
-                    self.start_seek(Moment::Turn(before));
-                }
-            }
+            Travel::ToTurn(turn) => self.start_seek(Moment::Turn(turn)),
+            Travel::StepBack(stride) => self.step_back(stride),
             Travel::PreviousMark => {
                 if let Some(mark) = marks.before(turn).map(|mark| mark.turn) {
                     self.start_seek(Moment::Turn(mark));

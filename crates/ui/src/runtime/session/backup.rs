@@ -10,6 +10,10 @@ use crate::features::banks::Entry;
 use crate::model::command::BankId;
 use raftbank_bank::disk::Image;
 
+/// The endings of a copy's name.
+const BEFORE: &str = " (before tampering)";
+const TAMPERED: &str = " (already tampered with)";
+
 impl Session {
     /// Returns the newest copy of the shown bank.
     pub(crate) fn backup(&self) -> Option<&Entry> {
@@ -43,10 +47,12 @@ impl Session {
         let now_ms = (self.environment.unix_ms)();
         let own = &self.run.entry;
         let is_untouched = self.run.breaches().is_empty();
-        let suffix = if is_untouched { " (before tampering)" } else { " (already tampered with)" };
+        let suffix = if is_untouched { BEFORE } else { TAMPERED };
+        // The copy of a copy says only what holds for itself.
+        let stem = own.name.trim_end_matches(BEFORE).trim_end_matches(TAMPERED);
         let entry = Entry {
             id: BankId::from_number((self.environment.random)()),
-            name: names::with_suffix(&own.name, suffix),
+            name: names::with_suffix(stem, suffix),
             version: 1,
             is_used: true,
             created_ms: now_ms,

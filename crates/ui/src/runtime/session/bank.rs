@@ -58,10 +58,10 @@ pub(super) fn create(
     Simulation::new(config, seed, Disks::default()).map(History::new)
 }
 
-/// Starts the bank of a first visit, whose servers sign their messages.
+/// Starts the bank of a first visit: Raft as in the paper, whose servers sign their messages.
 pub(super) fn create_default(identity: Identity) -> History {
     let usual = Config::default();
-    let config = Config { rules: usual.rules.with(Rule::Signatures), ..usual };
+    let config = Config { rules: usual.rules.without_extensions().with(Rule::Signatures), ..usual };
     create(config, FIRST_SEED, identity).expect("the default settings are valid")
 }
 

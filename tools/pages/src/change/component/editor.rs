@@ -36,6 +36,8 @@ pub(crate) struct Props {
     /// A number that changes when the script is replaced by other means than typing.
     pub opening: u32,
     pub faulty_line: Option<usize>,
+    /// The first line of a function to show and to mark.
+    pub handler_line: Option<usize>,
     /// A line to put the caret on, with a number that is new for each request.
     pub reveal: Option<(usize, u32)>,
     /// The title of the suggested change, if the script is one of those.
@@ -63,11 +65,12 @@ pub(crate) fn Editor(props: &Props) -> Html {
         let field = field.clone();
         let script = props.script.clone();
         let last_text = last_text.clone();
-        let first_changed = differences.first().map_or(1, |difference| difference.line);
+        let first_changed = differences.first().map(|difference| difference.line);
+        let shown = props.handler_line.or(first_changed).unwrap_or(1);
         move |_| {
             field.cast::<HtmlTextAreaElement>().inspect(|field| field.set_value(&script));
             last_text.replace(script);
-            scroll_to(&pane, first_changed);
+            scroll_to(&pane, shown);
         }
     });
 
@@ -112,7 +115,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
                 <div>
                     <ol aria-hidden="true">
                         if !is_plain {
-                            { for (1..).zip(lines(&props.script)).map(|(number, text)| line(&text, props.faulty_line == Some(number))) }
+                            { for (1..).zip(lines(&props.script)).map(|(number, text)| line(&text, props.faulty_line == Some(number), props.handler_line == Some(number))) }
                         }
                     </ol>
                     <textarea ref={field} aria-label="The script" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" oninput={on_input}
@@ -161,7 +164,7 @@ fn indent(field: &HtmlTextAreaElement, event: &KeyboardEvent) {
     }
 }
 
-fn line(line: &Line<'_>, is_faulty: bool) -> Html {
+fn line(line: &Line<'_>, is_faulty: bool, is_handler: bool) -> Html {
     let piece = |(text, emphasis): (&str, Emphasis)| match emphasis {
         Emphasis::Plain => html! { { text } },
         Emphasis::Keyword => html! { <b>{ text }</b> },
@@ -170,7 +173,8 @@ fn line(line: &Line<'_>, is_faulty: bool) -> Html {
     let class = classes!(
         line.is_changed.then_some("is-changed"),
         line.follows_removal.then_some("follows-removal"),
-        is_faulty.then_some("is-faulty")
+        is_faulty.then_some("is-faulty"),
+        is_handler.then_some("is-handler")
     );
     html! { <li {class}>{ for pieces(line.text).into_iter().map(piece) }</li> }
 }

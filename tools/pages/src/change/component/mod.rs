@@ -69,6 +69,8 @@ pub(crate) struct ChangePage {
     openings: u32,
     /// The line to scroll to, with a number that is new for each request.
     reveal: Option<(usize, u32)>,
+    /// The first line of the function that the address has asked for, until the script changes.
+    handler_line: Option<usize>,
     /// The id of the element that gets the focus after the next render.
     next_focus: Option<&'static str>,
     /// The fragment that the address is to have.
@@ -194,6 +196,7 @@ impl Component for ChangePage {
 
         // Whatever the message was, the worker and the address must match the new state.
         self.follow_phase(context);
+        self.handler_line.take_if(|_| self.experiment.script != script_before);
         let is_typing = self.experiment.phase == Phase::Typing;
         if self.experiment.script != script_before || is_typing != was_typing {
             self.copied = None;
@@ -242,7 +245,7 @@ impl Component for ChangePage {
                             <button class="button" onclick={link.callback(|_| Message::Guide(true))}>{ "Guide" }</button>
                             <button class="button" disabled={*experiment.script == *FIGURE_2} onclick={menu::open(link, FIGURE_2.into(), true)}>{ "Reset" }</button>
                         </header>
-                        <Editor script={experiment.script.clone()} opening={self.openings} faulty_line={experiment.faulty_line()} reveal={self.reveal}
+                        <Editor script={experiment.script.clone()} opening={self.openings} faulty_line={experiment.faulty_line()} reveal={self.reveal} handler_line={self.handler_line}
                             title={experiment.suggestion().map(|suggestion| suggestion.title)} is_unsaved={self.drafts.borrow().is_unsaved(&experiment.script)}
                             {on_edit} {bring_back} />
                     </section>
@@ -267,6 +270,7 @@ impl ChangePage {
         let experiment = Experiment::open(fragment, &drafts.borrow());
         Self {
             fragment: experiment.fragment().into(),
+            handler_line: experiment.handler_line(fragment),
             experiment,
             drafts,
             replaced: None,

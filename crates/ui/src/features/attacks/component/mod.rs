@@ -3,24 +3,30 @@
 
 mod list;
 
-use super::{Ending, Extent, Next, Panel};
+use super::{Ending, Next, Panel};
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection;
 use crate::widgets::press::press;
 use list::{AttackList, row};
+use raftbank_scenario::library::core_path;
 use yew::prelude::*;
 
 /// Renders the region. *Next* says which step it is at, unless the guide `has_count`.
 pub(crate) fn region(panel: &Panel, has_count: bool, send: &Callback<Command>) -> Html {
-    let Panel { title, score, next, extent } = panel;
-    let class = if *extent == Extent::List { "attacks is-list" } else { "attacks is-brief" };
-    let count = |next: &Next| {
-        html! { if let Some(step) = next.step.filter(|_| !has_count) { <span>{ step.count() }</span> } }
+    let Panel { title, score, next, extent, is_loss_past } = panel;
+    let way_on = |next: &Next| match (&next.link, &next.offer) {
+        (Some(words), Some((label, command))) => html! {
+            <p class="guide-link"><button type="button" class="why" title={label.clone()} onclick={press(send, command.clone())}>{ words }</button></p>
+        },
+        _ => {
+            let count = html! { if let Some(step) = next.step.filter(|_| !has_count) { <span>{ step.count() }</span> } };
+            buttons("next-attack", next_button(next, send), count)
+        }
     };
     html! {
-        <section {class} aria-label={*title}>
-            <AttackList title={*title} score={score.clone()} extent={*extent} />
-            { next.as_ref().map(|next| buttons("next-attack", next_button(next, send), count(next))).unwrap_or_default() }
+        <section class="attacks is-brief" aria-label={*title}>
+            <AttackList title={*title} score={score.clone()} extent={*extent} is_loss_past={*is_loss_past} />
+            { next.as_ref().map(way_on).unwrap_or_default() }
         </section>
     }
 }
@@ -28,11 +34,12 @@ pub(crate) fn region(panel: &Panel, has_count: bool, send: &Callback<Command>) -
 /// Renders the ending, which takes the region's place.
 pub(crate) fn ending(ending: &Ending, send: &Callback<Command>) -> Html {
     let Ending { headline: [survived, lost], rows, note } = ending;
-    let onclick = press(send, Command::Compare(CompareCommand::Steps));
-    let compare = html! { <button type="button" class="button go" {onclick}>{ "Compare with Bitcoin" }</button> };
+    let onclick = core_path().next().map(|first| press(send, Command::OpenLesson(first.name)));
+    let learn = html! { <button type="button" class="button go" {onclick}>{ "Lessons: the core path" }</button> };
     let others = html! {
         <>
             <button type="button" class="button" onclick={press(send, Command::Select(None))}>{ "Keep playing" }</button>
+            <button type="button" class="why" onclick={press(send, Command::Compare(CompareCommand::Steps))}>{ "Compare with Bitcoin" }</button>
             <button type="button" class="why" onclick={press(send, Command::Show(Some(selection::Panel::Share)))}>{ "Share your bank" }</button>
         </>
     };
@@ -41,7 +48,7 @@ pub(crate) fn ending(ending: &Ending, send: &Callback<Command>) -> Html {
             <h1 class="headline">{ survived }{ " " }<span>{ lost }</span></h1>
             <ol>{ for rows.iter().map(row) }</ol>
             if let Some(note) = note { <p>{ note }</p> }
-            { buttons("ways-on", compare, others) }
+            { buttons("ways-on", learn, others) }
         </section>
     }
 }

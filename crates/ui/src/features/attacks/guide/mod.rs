@@ -2,7 +2,7 @@
 //!
 //! A step has a few [`Moment`]s, and then a result. `moment` reads from the bank which one has come,
 //! `script` has each moment's words, and `results` those of each result. A result stays until the next
-//! press.
+//! press. The [`Transcript`] keeps the pages for *Back*.
 //!
 //! A moment's sentence is never held back, since it describes what is drawn. Time slows instead: a copy
 //! of the world is run ahead to find the moment's end, and Auto speed gets there no sooner than the
@@ -10,19 +10,20 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
-mod explanation;
 mod moment;
 mod results;
 mod script;
+mod transcript;
 
-pub(crate) use explanation::Explanation;
 pub(crate) use moment::Scene;
+pub(crate) use transcript::Transcript;
 
 use super::plan::Stage;
 use super::{Kind, Row, SEQUENCE};
 use crate::features::sidebar::Suggestion;
 use crate::features::timeline::auto_speed::next_change;
 use crate::model::command::Command;
+use crate::model::explanation::Explanation;
 use crate::model::tamper::{TamperCommand, Tampering};
 use crate::text::prose::number;
 use crate::widgets::Icon;
@@ -66,6 +67,8 @@ pub(crate) struct GuidePage {
     pub has_tracker: bool,
     /// The way to the step's evidence, or to the tour.
     pub link: Option<Suggestion>,
+    /// The command of *Back*, if there is something to go back to.
+    pub back: Option<Command>,
 }
 
 impl Guide {
@@ -76,6 +79,12 @@ impl Guide {
 
     pub(crate) fn for_step(kind: Kind, world: &World) -> Self {
         Self { step: Some(kind), actions_before: world.actions().len(), said: None }
+    }
+
+    /// Takes up a page again, as the result of its step.
+    pub(crate) fn resting_at(page: &GuidePage) -> Self {
+        let step = page.begun.checked_sub(1).map(|position| SEQUENCE[position]);
+        Self { step, actions_before: 0, said: Some(Said::Result(page.explanation.clone())) }
     }
 
     pub(crate) fn step(&self) -> Option<Kind> {
@@ -153,6 +162,7 @@ impl Guide {
                 _ => false,
             },
             link: self.link(tampering).filter(|_| !self.is_in_step()),
+            back: None,
         })
     }
 

@@ -3,9 +3,9 @@
 //! They promise no result that the engine has yet to decide. Every word makes a step last longer, so a
 //! moment has about twenty.
 
-use super::Explanation;
 use super::moment::{Moment, Payment};
 use crate::features::chain_strip::hash::requirement;
+use crate::model::explanation::Explanation;
 use crate::model::pointer::Target;
 use crate::model::queries::votes_needed;
 use crate::model::standing::members;
@@ -61,7 +61,7 @@ pub(super) fn explain(moment: Moment, world: &World) -> Explanation {
 
         Moment::Silence { crashed, payer } => say(
             Target::Followers,
-            &format!("The leader, {crashed}, has crashed just as {payer} pays."),
+            &format!("The leader, {crashed}, has crashed just as {payer} makes a new payment."),
             "Its regular messages, or heartbeats, no longer refill the others’ [timer rings].",
         ),
         Moment::Election => say(
@@ -80,7 +80,7 @@ pub(super) fn explain(moment: Moment, world: &World) -> Explanation {
         Moment::CutOff { leader, payer } => say(
             Target::Server(leader),
             &format!("The network is cut. The leader, [{leader}], {}.", reach(world, leader)),
-            &format!("It does not know that, and {payer}’s payment goes there."),
+            &format!("It does not know that, and {payer}’s new payment goes there."),
         ),
         Moment::Stranded { leader, index, term } => say(
             Target::Block(index, term),

@@ -46,11 +46,16 @@ pub(crate) fn CompareSides(Props { view, send }: &Props) -> Html {
             html! { for compared_side in &compared.sides { { side(compared_side, send) } } }
         }
     };
+    let tab = match (view.options.example, &view.other_run) {
+        _ if has_steps => Tab::DoubleSpend,
+        (None, None) => Tab::Own,
+        _ => Tab::Other,
+    };
     html! {
         <Pane name="Comparison" {send}>
             if !view.is_in_lesson {
                 <div class="compare-bar">
-                    { toolbar::tabs(if has_steps { Tab::DoubleSpend } else { Tab::Own }, send) }
+                    { toolbar::tabs(tab, send) }
                     { toolbar::settings(view, send) }
                 </div>
             }

@@ -14,6 +14,8 @@ pub(crate) enum Tab {
     DoubleSpend,
     Own,
     Race,
+    /// A prepared or an imported run, which has no tab.
+    Other,
 }
 
 const TABS: [(Tab, &str); 3] =
@@ -37,6 +39,7 @@ pub(crate) fn tabs(shown: Tab, send: &Callback<Command>) -> Html {
         Tab::DoubleSpend => send.emit(Command::Compare(CompareCommand::Steps)),
         Tab::Own => send.emit(Command::Compare(CompareCommand::Run(None))),
         Tab::Race => send.emit(Command::Race(None)),
+        Tab::Other => {}
     });
     choices("Comparison", &TABS, shown, &choose)
 }
@@ -53,7 +56,7 @@ pub(super) fn settings(view: &CompareView, send: &Callback<Command>) -> Html {
     };
     let row = |name: &'static str, choices: Html| html! { <div class="setting-row"><b>{ name }</b>{ choices }</div> };
     html! {
-        <details class="compare-settings">
+        <details class="compare-settings popup">
             <summary class="button">{ "Settings" }</summary>
             <div>
                 { run_choice(view, send) }

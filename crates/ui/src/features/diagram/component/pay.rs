@@ -33,8 +33,7 @@ pub(crate) struct Props {
 /// The open card of one client. It keeps what has been typed and chosen, until it closes.
 #[component]
 pub(crate) fn PayCard(props: &Props) -> Html {
-    let PayForm { client: mark, is_announced, others, holds, servers, place, is_overlay } =
-        &props.form;
+    let PayForm { client: mark, is_announced, others, servers, place, is_overlay } = &props.form;
     let (client, is_overlay) = (mark.id, *is_overlay);
     let typed = use_state(|| AttrValue::from(DEFAULT_AMOUNT));
     // Whether the amount was edited since the last request. Only then is an overdraft pointed out.
@@ -62,9 +61,10 @@ pub(crate) fn PayCard(props: &Props) -> Html {
     let hint = match (&amount, to_now) {
         (Err(wrong), _) => Some((true, wrong.clone())),
         (_, None) => Some((true, "There is nobody to pay.".to_owned())),
-        (Ok(amount), _) if *is_edited => {
-            holds.and_then(|holds| input::warning(client, *amount, holds)).map(|hint| (false, hint))
-        }
+        (Ok(amount), _) if *is_edited => mark
+            .balance
+            .and_then(|balance| input::warning(client, *amount, balance))
+            .map(|hint| (false, hint)),
         _ => None,
     };
 

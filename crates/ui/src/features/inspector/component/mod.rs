@@ -5,7 +5,8 @@ mod forms;
 mod paper;
 mod sections;
 
-use super::{Inspector, Subject};
+use super::{Explained, Inspector, Subject};
+use crate::features::sidebar::component::further_reading;
 use crate::features::workspace::component::request::summary;
 use crate::model::command::Command;
 use crate::widgets::close_button;
@@ -75,6 +76,7 @@ pub(crate) fn InspectorView(props: &Props) -> Html {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
             </h1>
+            { decisions(inspector, send) }
             <>{ for inspector.extensions.iter().map(|text| html! { <p class="because">{ text }</p> }) }</>
             { children.clone() }
             { sections::facts(inspector, send) }
@@ -115,6 +117,18 @@ pub(crate) fn InspectorView(props: &Props) -> Html {
     }
 }
 
+fn decisions(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    let decision = |decision: &Explained| {
+        html! {
+            <div class="explained">
+                <p><b>{ &decision.statement }</b>{ " " }{ &decision.reason }</p>
+                { further_reading(&decision.reading, Html::default(), send) }
+            </div>
+        }
+    };
+    html! { <>{ for inspector.decisions.iter().map(decision) }</> }
+}
+
 fn title(inspector: &Inspector, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Select(None)));
     html! { <p class="overline"><b>{ inspector.subject.title() }</b>{ &inspector.name }{ close }</p> }
@@ -126,6 +140,7 @@ pub(crate) fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html
         <section class="inspect brief" aria-label="Inspector">
             { title(inspector, send) }
             <h1 class="headline">{ &inspector.explanation }</h1>
+            { decisions(inspector, send) }
             if let Some(in_paper) = &inspector.paper {
                 { paper::section(in_paper, true, send) }
             }

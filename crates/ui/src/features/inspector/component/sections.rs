@@ -8,6 +8,7 @@ use crate::model::command::{Command, Download};
 use crate::model::selection::Selection;
 use crate::platform::browser;
 use crate::text::decimal::hundredths;
+use crate::text::time::with_unit;
 use crate::widgets::Icon;
 use crate::widgets::entry::{EntryState, entry, term_tint};
 use crate::widgets::press::{press, press_all};
@@ -22,7 +23,7 @@ const SAVED_STATE: &str = "saved-state";
 /// Renders a time as a button that jumps to its event.
 fn moment(at: &Moment, send: &Callback<Command>) -> Html {
     let onclick = press(send, Command::Jump(at.event));
-    html! { <button type="button" class="at" aria-label={format!("Go to {} s", at.when)} {onclick}>{ &at.when }</button> }
+    html! { <button type="button" class="at" aria-label={format!("Go to {}", with_unit(&at.when))} {onclick}>{ &at.when }</button> }
 }
 
 pub(crate) fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {

@@ -64,7 +64,11 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
         .map(|start| ActionButton::show(TRY_PAPERS_RAFT, vec![Command::Why(None), start]));
     let actions = remedies(&answer).chain(start_again).collect();
     let inspector = Inspector::only(Subject::Answer, name, explanation);
-    Inspector { extensions, causes, actions, latency: answer.path, ..inspector }
+    let decisions = match question {
+        Question::Server(id) => server::decisions(simulation, *id),
+        _ => Vec::new(),
+    };
+    Inspector { decisions, extensions, causes, actions, latency: answer.path, ..inspector }
 }
 
 /// Flattens a reason and those behind it into `causes`, down to `depth` levels.

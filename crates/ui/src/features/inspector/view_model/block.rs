@@ -8,10 +8,12 @@ use crate::features::inspector::{ActionButton, Contrast, Fact, Inspector, Subjec
 use crate::model::command::Command;
 use crate::model::queries::{block_copies, can_talk};
 use crate::model::selection::UiState;
+use crate::model::standing::repair::needs_repair;
 use crate::model::standing::{BankChain, Needs, leader};
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
+use crate::text::time::with_unit;
 use raftbank_bank::bank::{Transaction, refusals};
 use raftbank_bank::base::{Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
@@ -187,7 +189,9 @@ fn why_not_committed(simulation: &Simulation, id: ServerId, index: Index) -> Str
 /// Predicts what happens to a block that conflicts with the leader's.
 fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     let (index, leads) = (block.height(), leader.id());
-    let when = if !is_superseded(world, block) {
+    let when = if needs_repair(world, id) {
+        "Once it is repaired".to_owned()
+    } else if !is_superseded(world, block) {
         format!("If {leads} stays leader and reaches it")
     } else if !world.view().is_running(id) {
         "Once it runs again".to_owned()
@@ -273,7 +277,7 @@ fn contrast(simulation: &Simulation, both: [(ServerId, &Block); 2]) -> Contrast 
         [
             block.term().to_string(),
             if payments.is_empty() { "none".to_owned() } else { payments },
-            mined.map_or("earlier".to_owned(), |moment| format!("{} s", moment.when)),
+            mined.map_or("earlier".to_owned(), |moment| with_unit(&moment.when)),
             count(simulation, block),
             state(commit >= Some(block.height())).to_owned(),
         ]

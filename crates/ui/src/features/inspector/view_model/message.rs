@@ -3,7 +3,7 @@
 
 use super::actions::is_possible;
 use super::{fact, paper, since};
-use crate::features::inspector::{ActionButton, Fact, Inspector, Subject};
+use crate::features::inspector::{ActionButton, Explained, Fact, Inspector, Subject};
 use crate::model::queries::messages::{
     blocks, drop_reason, name, refusal, request_name, visible_delay,
 };
@@ -15,16 +15,26 @@ use raftbank_bank::server::Packet;
 use raftbank_raft::{AppendOutcome, Message};
 use raftbank_sim::sim::{Action, Flight, Simulation, World};
 use raftbank_sim::trace::{Envelope, Event, EventKind};
-use raftbank_why::{delivery, took};
+use raftbank_why::decision::{Decisions, Tense};
+use raftbank_why::{DeliveryOutcome, delivery, took};
+
+/// The most decisions of a receiver that are shown. A new leader's first message can cause dozens.
+const DECISIONS_MAX: usize = 2;
 
 /// Builds a message's inspector, and adds what its receiver does with it.
 pub(crate) fn of(simulation: &Simulation, id: MessageId) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
     let mut inspector = whereabouts(simulation, id);
-    if let Some(delivery) = delivery(simulation.world(), simulation.trace(), id) {
-        inspector
-            .explanation
-            .extend(paper::refusal(&delivery).map(|refusal| format!(" {refusal}")));
-        inspector.paper = Some(paper::of_message(simulation.world(), &delivery));
+    // A reply is explained by the decision that it carries, and any message by those that it leads to.
+    let carried = Decisions::new(world, trace).behind(id);
+    inspector.decisions.extend(carried.map(|decision| Explained::of(&decision, Tense::Past)));
+    if let Some(delivery) = delivery(world, trace, id) {
+        if let DeliveryOutcome::Handled(handling) = &delivery.outcome {
+            let tense = if delivery.is_forecast { Tense::Future } else { Tense::Past };
+            let caused = handling.decisions.iter().map(|decision| Explained::of(decision, tense));
+            inspector.decisions.extend(caused.take(DECISIONS_MAX));
+        }
+        inspector.paper = Some(paper::of_message(world, &delivery));
     }
     inspector
 }

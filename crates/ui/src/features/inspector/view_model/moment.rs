@@ -44,7 +44,7 @@ impl Inspector {
             facts: values.chain(refused).collect(),
             causes,
             actions: vec![go],
-            ..Self::only(Subject::Moment, format!("{} s", format_seconds(time)), explanation)
+            ..Self::only(Subject::Moment, format_exact(time), explanation)
         };
         inspector.typeset()
     }

@@ -12,18 +12,19 @@ use raftbank_text::{count, thousands};
 
 use crate::features::inspector::saved_state::SavedState;
 use crate::features::inspector::{
-    Cell, CellState, Chain, Fact, File, Inspector, Subject, TrickChoice,
+    Cell, CellState, Chain, Explained, Fact, File, Inspector, Subject, TrickChoice,
 };
 use crate::model::command::Command;
 use crate::model::queries::block_copies;
 use crate::model::standing::leader;
 use crate::text::link::ms;
 use crate::text::prose::{bytes, more_copies};
-use raftbank_bank::server::Server;
+use raftbank_bank::server::{PacketKind, Server};
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, Simulation, World};
 use raftbank_sim::trace::{Event, EventKind, Trace};
 use raftbank_why::Question;
+use raftbank_why::decision::{Decision, Decisions, Kind, Tense, decider};
 use raftbank_why::server_state::{ElectionWin, ServerStatus};
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -48,6 +49,7 @@ pub(crate) fn of(
     facts.extend(disk_speed(world, id));
     Inspector {
         question: Some(Question::Server(id)),
+        decisions: decisions(simulation, id),
         facts,
         actions: actions::of_server(offered),
         tricks: tricks(world, id),
@@ -64,6 +66,27 @@ pub(crate) fn of(
 pub(crate) fn sentence(simulation: &Simulation, id: ServerId) -> String {
     let status = ServerStatus::with_history(simulation.world(), simulation.trace(), id);
     status.map_or_else(|| format!("There is no {id} in this bank."), |status| status.sentence())
+}
+
+/// Returns a server's latest decision, and before that its last vote, if that is of its present term.
+pub(crate) fn decisions(simulation: &Simulation, id: ServerId) -> Vec<Explained> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let Some(server) = world.server(id) else { return Vec::new() };
+    let decisions = Decisions::new(world, trace);
+    let own = || trace.iter().rev().filter(|event| decider(event) == Some(id));
+    let latest = own().find_map(|event| decisions.at(event));
+    let is_vote = |event: &&Event| match &event.kind {
+        EventKind::Sent(sent) => {
+            matches!(sent.packet.kind(), PacketKind::VoteReply | PacketKind::PreVoteReply)
+        }
+        _ => false,
+    };
+    let is_current = |vote: &Decision| {
+        matches!(&vote.kind, Kind::Votes { request, .. } if request.term >= server.raft().term())
+            && Some(vote) != latest.as_ref()
+    };
+    let vote = own().find(is_vote).and_then(|event| decisions.at(event)).filter(is_current);
+    vote.iter().chain(&latest).map(|decision| Explained::of(decision, Tense::Past)).collect()
 }
 
 /// Reports the disk's sync time, if it differs from the cluster's default.

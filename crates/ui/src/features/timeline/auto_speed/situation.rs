@@ -136,12 +136,11 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether a message belongs to an election that can be won, or that deposes a leader.
-    /// Pre-votes are not drawn, and do not count.
     fn is_vote(&self, flight: &Flight) -> bool {
         let candidate = match flight.packet.kind() {
             PacketKind::TimeoutNow => return true,
-            PacketKind::VoteRequest => flight.from,
-            PacketKind::VoteReply => flight.to,
+            PacketKind::VoteRequest | PacketKind::PreVoteRequest => flight.from,
+            PacketKind::VoteReply | PacketKind::PreVoteReply => flight.to,
             _ => return false,
         };
         let may_depose = |candidate: &Server| {
@@ -150,7 +149,7 @@ impl<'a> Situation<'a> {
             })
         };
         self.server(candidate).is_some_and(|candidate| {
-            candidate.raft().role() == Role::Candidate
+            matches!(candidate.raft().role(), Role::Candidate | Role::PreCandidate)
                 && (self.electable.contains(&candidate.id()) || may_depose(candidate))
         })
     }

@@ -167,7 +167,7 @@ fn view_marker(marker: TrackMarker, at: f64) -> Html {
     let (class, d) = match marker {
         TrackMarker::Crash => ("crash", format!("M{x} 14m-5 0 10 10m0-10-10 10")),
         TrackMarker::Violation => ("bad-mark", format!("M{x}-8l7 12h-14z")),
-        TrackMarker::Fork => ("forked", format!("M{x} 8v22M{x}-5.5m-3 0h12m-9 0c3 0 2 7 9 7")),
+        TrackMarker::Fork => ("forked", format!("M{x} 8v22m0-11c5 0 4-9 9-9")),
     };
     html! { <path {class} {d} /> }
 }

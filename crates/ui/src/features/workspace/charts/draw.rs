@@ -73,9 +73,12 @@ impl TimeView for Charts {
             let title = Label::name(left, top + 14.0, chart.metric.title()).aligned(Align::Start);
             let subtitle_x = left + title.width() + 6.0;
             drawing.write(title);
-            let label = Label::new(subtitle_x, top + 14.0, chart.about, Colour::FAINT);
             let value = Label::name(left + width, top + 14.0, chart.words_at(time));
-            if subtitle_x + label.width() + VALUE_WIDTH.max(value.width() + 6.0) <= left + width {
+            let room = left + width - subtitle_x - VALUE_WIDTH.max(value.width() + 6.0);
+            let subtitles = chart.subtitles().into_iter();
+            let mut labels =
+                subtitles.map(|text| Label::new(subtitle_x, top + 14.0, text, Colour::FAINT));
+            if let Some(label) = labels.find(|label| label.width() <= room) {
                 drawing.write(label);
             }
             drawing.write(value);

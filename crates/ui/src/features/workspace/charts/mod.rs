@@ -16,7 +16,6 @@ use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::metrics::Bucket;
 use raftbank_text::count;
-use raftbank_why::took;
 
 /// View model of the Charts view.
 #[derive(Clone, Debug, Default)]
@@ -42,6 +41,8 @@ pub(crate) struct Chart {
     levels: Levels,
     /// The displayed moment and its exact value, for a metric that has a value at every moment.
     shown: Option<(Time, f64)>,
+    /// For a count: the events before the first point.
+    earlier: f64,
     /// The intervals in which requests were refused, each with their number.
     refusals: Vec<Point>,
 }
@@ -77,6 +78,8 @@ pub(crate) struct Point {
     pub from: Time,
     pub to: Time,
     pub value: Option<f64>,
+    /// Whether the value is interpolated, so that only its first two digits mean something.
+    is_estimate: bool,
 }
 
 impl Charts {
@@ -115,10 +118,18 @@ impl Chart {
         self.metric == Metric::Committed
     }
 
-    /// Names the length of the interval around `time` if that is what a value refers to: ` in 400 ms`.
-    fn interval_at(&self, time: Time) -> String {
-        let point = self.point_at(time).filter(|_| self.is_count());
-        point.map(|point| format!(" in {}", took(point.to.since(point.from)))).unwrap_or_default()
+    /// Adds up a count, to the end of the interval around `time`.
+    fn total_at(&self, time: Time) -> f64 {
+        let begun = self.points.iter().filter(|point| point.from <= time);
+        begun.filter_map(|point| point.value).fold(self.earlier, |total, value| total + value)
+    }
+
+    /// Returns the subtitles that name the unit of the y-axis, the longest first.
+    fn subtitles(&self) -> Vec<String> {
+        match self.unit {
+            "" => vec![self.about.to_owned()],
+            unit => vec![format!("{}, in{unit}", self.about), format!("in{unit}")],
+        }
     }
 
     fn exactly_at(&self, time: Time) -> Option<f64> {
@@ -130,18 +141,23 @@ impl Chart {
     pub(crate) fn words_at(&self, time: Time) -> String {
         let Some(value) = self.at(time) else { return "–".to_owned() };
         let is_bound = self.is_peak && value > 0.0 && self.exactly_at(time).is_none();
-        let bound = if is_bound { "≤ " } else { "" };
-        format!("{bound}{}{}{}", value.round(), self.unit, self.interval_at(time))
+        let bound = match self.point_at(time) {
+            _ if self.is_count() => return format!("{} so far", self.total_at(time)),
+            _ if is_bound => "≤ ",
+            Some(point) if point.is_estimate => "about ",
+            _ => "",
+        };
+        format!("{bound}{}{}", value.round(), self.unit)
     }
 
-    /// Formats the value at `time` as a phrase, such as `9 payments in 400 ms`.
+    /// Formats the value at `time` as a phrase, such as `9 payments so far`.
     pub(crate) fn fact_at(&self, time: Time) -> String {
         match self.at(time) {
             None => "no data".to_owned(),
             // These titles already say what is measured.
             Some(_) if matches!(self.metric, Metric::Latency | Metric::Disk) => self.words_at(time),
-            Some(value) if self.is_count() => {
-                format!("{}{}", count(value as usize, "payment"), self.interval_at(time))
+            Some(_) if self.is_count() => {
+                format!("{} so far", count(self.total_at(time) as usize, "payment"))
             }
             Some(_) => format!("{} {}", self.words_at(time), self.about),
         }
@@ -180,11 +196,13 @@ pub(crate) fn charts(branches: &Branches, state: &UiState) -> Charts {
     let refusals = refusals.map(|step| step.point(Some(step.bucket.refused.into())));
     let largest_disk = world.nodes().map(|(_, node)| node.disk().used()).max();
     let charts = vec![
-        chart(Metric::Latency, "of payments", " ms", &|step| {
-            step.bucket.latency.percentile(50).map(Span::as_ms)
-        }),
+        Chart {
+            points: steps.iter().map(Step::median_latency).collect(),
+            ..chart(Metric::Latency, "of payments", " ms", &|_| None)
+        },
         Chart {
             refusals: refusals.collect(),
+            earlier: committed_before(run, steps.first().map_or(Time::ZERO, |step| step.from)),
             ..chart(Metric::Committed, "payments", "", &|step| Some(step.bucket.committed.into()))
         },
         Chart {
@@ -214,6 +232,12 @@ pub(crate) fn charts(branches: &Branches, state: &UiState) -> Charts {
     Charts { charts, faults: Faults::of(branches, &axis.window), selected, axis }
 }
 
+/// Counts the payments that were committed before a time at which a bucket of the metrics begins.
+fn committed_before(run: &Simulation, time: Time) -> f64 {
+    let buckets = run.metrics().buckets().take((time.0 / run.metrics().width().0) as usize);
+    buckets.map(|bucket| f64::from(bucket.committed)).sum()
+}
+
 /// Converts characters to kilobytes. Browsers count two bytes per character against their quota.
 fn kilobytes(characters: f64) -> f64 {
     characters * 2.0 / 1000.0
@@ -229,7 +253,18 @@ struct Step {
 
 impl Step {
     fn point(&self, value: Option<f64>) -> Point {
-        Point { from: self.from, to: self.to, value }
+        Point { from: self.from, to: self.to, value, is_estimate: false }
+    }
+
+    fn median_latency(&self) -> Point {
+        let latency = &self.bucket.latency;
+        let is_estimate = latency.total() > 2;
+        let median = latency.percentile(50).map(|median| {
+            let unknown_digits = median.0.checked_ilog10().unwrap_or(0).saturating_sub(1);
+            let unit = if is_estimate { 10_u64.pow(unknown_digits) } else { 1 };
+            Span::us((median.0 + unit / 2) / unit * unit).as_ms()
+        });
+        Point { is_estimate, ..self.point(median) }
     }
 
     fn rate(&self, count: u32) -> Option<f64> {

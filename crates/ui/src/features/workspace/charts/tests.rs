@@ -25,9 +25,9 @@ fn charts_show_load_and_then_a_partition() {
         charts.name_of(Target::Moment(Time(ms * 1000))).expect("every moment has a description")
     };
     expect![[r#"
-        0.100 s: Median latency –, Committed 0 in 400 ms, Waiting 0, Messages 23, Mining –, Largest disk 0 KB
-        3.000 s: Median latency 100 ms, Committed 8 in 400 ms, Waiting 2, Messages 210, Mining 16 ms, Largest disk 35 KB
-        7.000 s: Median latency –, Committed 0 in 400 ms, Waiting 32, Messages 40, Mining –, Largest disk 67 KB
+        0.100 s: Median latency –, Committed 0 so far, Waiting 0, Messages 23, Mining –, Largest disk 0 KB
+        3.000 s: Median latency about 100 ms, Committed 37 so far, Waiting 2, Messages 210, Mining 16 ms, Largest disk 35 KB
+        7.000 s: Median latency –, Committed 63 so far, Waiting 32, Messages 40, Mining –, Largest disk 67 KB
         9.000 s: Median latency –, Committed –, Waiting –, Messages –, Mining –, Largest disk –"#]]
     .assert_eq(&[at(100), at(3000), at(7000), at(9000)].join("\n"));
     // Median latency has no points during the partition, and the leader spans match the history.

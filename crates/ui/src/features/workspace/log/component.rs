@@ -5,6 +5,7 @@ use crate::features::workspace::WorkspaceCommand;
 use crate::model::command::{Command, Download};
 use crate::model::workspace::QueryEdit;
 use crate::platform::browser;
+use crate::text::time::with_unit;
 use crate::widgets::press::{on, press, value_of};
 use crate::widgets::{Glyph, Icon};
 use raftbank_bank::base::ServerId;
@@ -68,13 +69,14 @@ pub(crate) fn lines(log: &Log) -> Html {
     let line = |line: &Line| {
         let class = classes!(
             line.is_open.then_some("open"),
+            line.is_decision.then_some("decided"),
             line.is_refusal.then_some("refusal"),
             line.is_selected.then_some("mine"),
             line.is_here.then_some("here")
         );
         html! {
             <li key={line.event} {class}>
-                <button type="button" value={line.event.to_string()} aria-label={format!("Go to {} s", line.time)}
+                <button type="button" value={line.event.to_string()} aria-label={format!("Go to {}", with_unit(&line.time))}
                     tabindex={if newest == Some(line.event) { "0" } else { "-1" }}>{ &line.time }</button>
                 <b>{ &line.source }</b><span title={line.text.clone()}>{ description(line) }</span>
             </li>
@@ -115,7 +117,7 @@ fn downloads(servers: &[ServerId], send: &Callback<Command>) -> Html {
         html! { <button type="button" aria-label={format!("Download {name}")} {onclick}>{ label }</button> }
     };
     html! {
-        <details class="downloads">
+        <details class="downloads popup">
             <summary>{ "Download" }</summary>
             <ul>
                 <li><b>{ "Channel" }</b>{ save(Download::ChannelLog, "log", "the channel’s log".to_owned()) }</li>

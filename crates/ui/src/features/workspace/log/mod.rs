@@ -2,26 +2,25 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
-mod describe;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 use crate::model::workspace::Query;
 
+use crate::model::queries::event_text;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::requests::refused_requests;
 use crate::text::time::format_seconds;
 use crate::text::word_search::SearchTerms;
-use describe::describe;
 use raftbank_bank::bank::{Operation, RequestId, refusals};
 use raftbank_bank::base::{Endpoint, Hash, ServerId, Set};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client;
-use raftbank_bank::server::{Fact, Packet};
-use raftbank_raft::Message;
+use raftbank_bank::server::Fact;
 use raftbank_sim::sim::{Action, Simulation};
-use raftbank_sim::trace::{Event, EventKind, Trace};
+use raftbank_sim::trace::{Event, EventKind};
 use raftbank_why as why;
+use raftbank_why::decision::{Decision, Decisions, Kind, Tense};
 use std::ops::Range;
 
 /// Lines per page, and the maximum number of events scanned to fill a page.
@@ -58,6 +57,8 @@ pub(crate) struct Line {
     pub text: String,
     /// Whether the line is highlighted as an election or network change.
     pub is_open: bool,
+    /// Whether the line is a decision, whose reason must not be cut off.
+    pub is_decision: bool,
     /// Whether the line reports a refusal.
     pub is_refusal: bool,
     /// The bytes of `what` that are struck out: the amount of a payment that was refused later.
@@ -89,16 +90,19 @@ pub(crate) fn log(simulation: &Simulation, state: &UiState) -> Log {
     let mut refused: Set<RequestId> = refused.iter().map(|(_, state)| state.request.id).collect();
 
     // Go back through the trace until the pages are full, or the search has taken long enough.
-    let newest_first = trace.iter().rev();
-    let shown =
-        newest_first.filter(|event| query.everything || is_notable(trace, event) || is_here(event));
-    for (searched, event) in shown.enumerate() {
+    let decisions = Decisions::new(simulation.world(), trace);
+    let shown = trace.iter().rev().filter_map(|event| {
+        let decision = decisions.at(event);
+        let is_listed = decision.is_some() || is_notable(event);
+        (query.everything || is_listed || is_here(event)).then_some((event, decision))
+    });
+    for (searched, (event, decision)) in shown.enumerate() {
         let is_full = log.lines.len() == PAGE_LINES * query.pages;
         if is_full || searched == PAGE_EVENTS_MAX * query.pages {
             log.before = Before::Older;
             break;
         }
-        let (source, text) = describe(event);
+        let (source, text) = decision.as_ref().map_or_else(|| event_text::describe(event), columns);
         // Clients remember only their newest requests, so older refusals are learned from the
         // trace. The scan runs backwards, and thus meets a refusal before its request.
         let refusal = refused_by(&event.kind);
@@ -109,11 +113,12 @@ pub(crate) fn log(simulation: &Simulation, state: &UiState) -> Log {
             log.lines.push(Line {
                 event: event.id.0,
                 time: format_seconds(event.at),
+                is_decision: decision.is_some(),
                 is_refusal: refusal.is_some(),
                 struck: refused_amount(&event.kind, &text, &refused),
                 source,
                 text,
-                is_open: is_open(&event.kind),
+                is_open: is_open(&event.kind, decision.as_ref()),
                 is_selected: selection
                     .is_some_and(|selection| is_about(simulation, event, selection, hash)),
                 is_here: is_here(event),
@@ -122,6 +127,17 @@ pub(crate) fn log(simulation: &Simulation, state: &UiState) -> Log {
     }
     log.lines.reverse();
     log
+}
+
+/// Splits a decision with its reason into the two columns: who has decided, and the rest.
+fn columns(decision: &Decision) -> (String, String) {
+    let text = decision.wording(Tense::Past).text();
+    let who = match (&decision.kind, &decision.servers[..]) {
+        (Kind::Retries { id, .. }, _) => id.client.to_string(),
+        (_, servers) => raftbank_text::list(servers),
+    };
+    let rest = text.strip_prefix(&format!("{who} ")).unwrap_or(&text).to_owned();
+    (who, rest)
 }
 
 /// Returns the request that an event's reply refuses, if any.
@@ -180,29 +196,18 @@ fn concerns(what: &EventKind, end: Endpoint) -> bool {
     is_actor || what.envelope().is_some_and(|envelope| envelope.from == end || envelope.to == end)
 }
 
-/// Whether an event is listed while "Every event" is off.
-fn is_notable(trace: &Trace, event: &Event) -> bool {
+/// Whether an event that is no decision is listed while "Every event" is off.
+fn is_notable(event: &Event) -> bool {
     match &event.kind {
         // A submission is already listed as the client's event.
         EventKind::Acted(action) => !matches!(**action, Action::Submit { .. }),
-        EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
-        // Only followers' appends are listed, because a leader's own block is listed as mined.
-        EventKind::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
-        // A candidate's vote for itself is implied.
-        EventKind::Server(id, Fact::Voted(_, candidate)) => id != candidate,
-        // A commit is listed where the leader decides it, not where each follower learns of it.
-        EventKind::Server(_, Fact::Committed(_)) => !is_from_leader(trace, event),
-        EventKind::Server(_, fact) => !matches!(
+        EventKind::Tampered(_) | EventKind::Crashed { .. } => true,
+        EventKind::Server(_, fact) => matches!(
             fact,
-            Fact::EnteredTerm(_)
-                | Fact::BecameFollower(..)
-                | Fact::BecamePreCandidate(_)
-                | Fact::MiningBegan { .. }
-                | Fact::MiningDropped { .. }
-                | Fact::Applied { .. }
-                | Fact::Queued(_)
-                | Fact::Relayed(..)
-                | Fact::Replied(_)
+            Fact::Recovered { .. }
+                | Fact::MembershipChanged(_)
+                | Fact::TransferBegan(_)
+                | Fact::TransferGivenUp(_)
         ),
         EventKind::Client(_, client_event) => {
             !matches!(client_event, client::Event::Ignored { .. })
@@ -211,22 +216,11 @@ fn is_notable(trace: &Trace, event: &Event) -> bool {
     }
 }
 
-/// Whether an event was caused by an AppendEntries.
-fn is_from_leader(trace: &Trace, event: &Event) -> bool {
-    let cause = event.cause.and_then(|cause| trace.get(cause));
-    let envelope = cause.and_then(|cause| cause.kind.envelope());
-    envelope.is_some_and(|envelope| {
-        matches!(&*envelope.packet, Packet::Raft(Message::AppendEntries(_), _))
-    })
-}
-
 /// Whether an event is part of an election, or changes the network.
-fn is_open(what: &EventKind) -> bool {
-    match what {
-        EventKind::Acted(action) => action.changes_network(),
-        EventKind::Server(_, fact) => {
-            matches!(fact, Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_) | Fact::Voted(..))
-        }
+fn is_open(what: &EventKind, decision: Option<&Decision>) -> bool {
+    match (what, decision) {
+        (EventKind::Acted(action), _) => action.changes_network(),
+        (_, Some(decision)) => matches!(decision.kind, Kind::Campaigns { .. } | Kind::Votes { .. }),
         _ => false,
     }
 }

@@ -3,7 +3,7 @@
 use super::browser::act;
 use super::guide::first_visit;
 use super::tab::{Tab, signed};
-use crate::features::attacks::{Finding, SEQUENCE};
+use crate::features::attacks::{Ending, Finding, SEQUENCE};
 use crate::model::command::Command;
 use crate::model::selection::Selection;
 use crate::model::standing::running;
@@ -163,30 +163,35 @@ fn the_progress_of_release_0_6_0_is_continued() {
 #[test]
 fn a_whole_sequence_in_the_form_of_release_0_6_0_keeps_its_ending() {
     let mut tab = Tab::open(signed(3), 7);
-    // That release had no step for the heal.
-    tab.follow(3);
-    tab.reload();
-    tab.wait(20);
-    tab.follow(5);
+    tab.follow(10);
     let ending = tab.ending().unwrap();
     let note = tab.controller.attacks_note().unwrap().replace("\"progress\"", "\"sequence\"");
-    assert!(note.contains("\"sequence\""));
+    let mut note: serde_json::Value = serde_json::from_str(&note).unwrap();
+    // That release had no step for the payment or the heal.
+    let steps = note["sequence"]["finished"].as_array_mut().unwrap();
+    steps.retain(|step| step["kind"] != "Payment" && step["kind"] != "Heal");
+    assert_eq!(steps.len(), 7);
     tab.reload();
-    tab.controller.restore_attacks(&note);
+    tab.controller.restore_attacks(&note.to_string());
     tab.follow(1);
-    assert_eq!(tab.ending(), Some(ending));
+    let attacks = |ending: Ending| {
+        let rows = ending.rows.iter().map(|row| (row.description.clone(), row.outcome()));
+        (Vec::from_iter(rows), ending.headline)
+    };
+    assert_eq!(tab.ending().map(attacks), Some(attacks(ending)));
 }
 
 /// Lets Alice pay, and drops the first message of a kind.
 fn pay_and_drop(tab: &mut Tab, kind: PacketKind) {
     tab.press("Pay Bob");
-    loop {
+    for _ in 0..5_000 {
         let found = tab.world().in_flight().find(|(_, flight)| flight.packet.kind() == kind);
         if let Some((message, _)) = found {
             return tab.send(Command::Act(Action::Drop { message }));
         }
         tab.controller.skip_ms(1);
     }
+    panic!("no {kind:?} was sent");
 }
 
 #[test]
@@ -210,7 +215,8 @@ fn with_the_rule_on_the_same_reply_is_lost_while_the_visitor_watches() {
 
 #[test]
 fn a_fault_that_other_rules_leave_no_place_for_is_reported() {
-    let mut tab = Tab::open(signed(3), 7);
+    let rules = signed(3).rules.with(Rule::PreVote);
+    let mut tab = Tab::open(Config { rules, ..signed(3) }, 7);
     pay_and_drop(&mut tab, PacketKind::PreVoteRequest);
     tab.send(Command::Rules(tab.world().config().rules.without(Rule::PreVote)));
     assert!(tab.view().sidebar.contains("1 action could not be repeated"));

@@ -1,11 +1,11 @@
 //! Tests of the guide: its sentences, their time, and when it has the sidebar.
 
 use super::tab::{Tab, signed};
-use crate::features::attacks::SEQUENCE;
 use crate::features::attacks::guide::GuidePage;
+use crate::features::attacks::{Kind, SEQUENCE};
 use crate::features::chain_strip::{MemberBlocks, Strip};
 use crate::features::diagram::ClusterDiagram;
-use crate::model::command::{Command, Travel};
+use crate::model::command::Command;
 use crate::model::pointer::Target;
 use crate::model::selection::{DiagramState, Pane, Selection};
 use crate::model::shortcuts::Shortcut;
@@ -13,7 +13,7 @@ use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::runtime::controller::{Controller, Sidebar};
 use crate::runtime::session::tests::browser::Site;
-use raftbank_bank::base::{Index, Rule, Time};
+use raftbank_bank::base::{Index, Rule};
 use raftbank_scenario::library::TOUR;
 use raftbank_sim::sim::Config;
 use test_effort::effort;
@@ -179,7 +179,6 @@ fn a_look_at_something_else_only_covers_the_guide() {
         (Command::Select(Some(Selection::Server(server))), Command::Select(None)),
         (Command::Tamper(TamperCommand::Begin(server, Index(2))), Command::Select(None)),
         (Command::Shortcut(Shortcut::Why, None), Command::Shortcut(Shortcut::Back, None)),
-        (Command::Travel(Travel::To(Time(1_000))), Command::Travel(Travel::Now)),
         (Command::OpenLesson(TOUR), Command::Return),
     ] {
         tab.send(look.clone());
@@ -258,4 +257,60 @@ fn a_second_heal_does_not_take_the_credit_for_the_first() {
     tab.press("Partition");
     tab.follow(1);
     assert_eq!(guide(&tab).unwrap().explanation.headline, "The network is whole again.");
+}
+
+#[test]
+fn back_shows_each_earlier_page_with_its_moment() {
+    let mut tab = first_visit(42);
+    let mut pages = Vec::new();
+    for _ in 0..2 {
+        tab.settle();
+        tab.press("Next");
+        while tab.controller.session.run.attacks.is_preparing() {
+            tab.frame(FRAME_MS);
+            pages.push(guide(&tab).unwrap().explanation);
+        }
+    }
+    pages.dedup();
+    let (result, present) = (pages.pop().unwrap(), tab.world().now());
+    for page in pages.iter().rev() {
+        tab.press("Back");
+        tab.frame(0.0);
+        assert_eq!(guide(&tab).unwrap().explanation, *page);
+        assert!(tab.world().now() < present);
+    }
+    for _ in &pages {
+        tab.press("Next Read on");
+        tab.frame(0.0);
+    }
+    assert_eq!(guide(&tab).unwrap().explanation, result);
+    assert!(tab.view().button("Next Restart S2, then partition").is_some());
+}
+
+#[test]
+fn a_reload_passes_over_no_step() {
+    let next_step = |tab: &Tab| tab.controller.page().attacks.unwrap().next.clone().unwrap().step;
+    let mut tab = Tab::open(signed(5), 7);
+    tab.settle();
+    tab.press("Next");
+    tab.wait(1);
+    tab.reload();
+    tab.settle();
+    assert_eq!(next_step(&tab), Some(Kind::Payment));
+
+    // The reload has ended the partition, so its fork has to be made again.
+    tab.follow(3);
+    tab.reload();
+    tab.settle();
+    assert_eq!(next_step(&tab), Some(Kind::Partition));
+}
+
+#[test]
+fn a_guide_that_was_left_is_one_line() {
+    let mut tab = Tab::open(signed(5), 7);
+    tab.follow(2);
+    let link = |tab: &Tab| tab.controller.page().attacks.unwrap().next.clone().unwrap().link;
+    assert_eq!(link(&tab), None);
+    tab.press("Hide the guide");
+    assert_eq!(link(&tab).unwrap(), "Continue the guide, at step 3");
 }

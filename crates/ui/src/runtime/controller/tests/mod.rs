@@ -5,6 +5,7 @@ mod browser;
 mod catalogue;
 mod challenges;
 mod compare;
+mod decisions;
 mod demonstration;
 mod guide;
 mod homework;

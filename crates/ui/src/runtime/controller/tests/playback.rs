@@ -4,6 +4,7 @@ use super::browser::{Browser, open};
 use crate::features::timeline::Speed;
 use crate::model::command::Command;
 use crate::model::selection::Panel;
+use crate::model::shortcuts::Stride;
 use crate::platform::address::Display;
 use raftbank_bank::base::Span;
 
@@ -36,7 +37,7 @@ fn each_step_shows_a_new_event_and_pauses() {
     let mut controller = open();
     for _ in 0..20 {
         let before = controller.simulation().trace().last_id();
-        controller.send(Command::Step);
+        controller.send(Command::Step(Stride::Event));
         assert!(controller.simulation().trace().last_id() > before);
         assert!(!controller.is_playing());
     }

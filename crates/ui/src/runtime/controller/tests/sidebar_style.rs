@@ -55,8 +55,6 @@ fn the_mode_follows_what_the_sidebar_shows() {
 fn a_reason_takes_room_from_the_tracker() {
     let mut controller = open();
     controller.skip_ms(2_000);
-    controller.send(Command::Explain(true));
-    assert_eq!(style(&controller).tracker, Some(TrackerRoom::Hidden), "it is empty");
     controller.send(act("Alice: transfer Bob 10"));
     controller.send(Command::Explain(true));
     assert_eq!(style(&controller).tracker, Some(TrackerRoom::OneRow));

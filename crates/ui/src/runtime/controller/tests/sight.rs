@@ -104,6 +104,7 @@ impl View {
             Sidebar::Guide(guide) => {
                 self.has_tracker = guide.has_tracker;
                 self.offer("Hide the guide", Command::Lesson(LessonCommand::Free));
+                guide.back.iter().for_each(|back| self.offer("Back", back.clone()));
                 guide.link.iter().for_each(|link| self.offer(&link.name, link.command.clone()));
                 if let (Narration::Bank(bank), None) = (&*page.narration, &page.sandbox) {
                     self.offer_all(&bank.footer.buttons);
@@ -115,7 +116,10 @@ impl View {
     }
 
     fn read_narration(&mut self, page: &PageModel) {
-        self.show(&(&page.narration, &page.marking));
+        self.show(&(&page.narration, &page.marking, &page.decisions));
+        for line in page.decisions.iter().flat_map(|decisions| &decisions.lines) {
+            self.offer(&format!("Go back to {}", line.text), Command::Jump(line.event));
+        }
         self.has_tracker = page.narration.has_tracker();
         let (title, _, footer) = page.narration.frame();
         self.offer_all(&footer.buttons);

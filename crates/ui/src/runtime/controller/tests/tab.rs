@@ -26,9 +26,13 @@ pub(super) struct Tab {
     pub has_opened_lesson: bool,
 }
 
-/// Returns the settings of a bank that signs, as the page's first does, and is quick to simulate.
+/// Returns the settings of a bank that has the rules of the page's first, and is quick to simulate.
 pub(super) fn signed(servers: u8) -> Config {
-    Config { servers, rules: Rules::ALL_ON.with(Rule::Signatures), ..small_config() }
+    Config {
+        servers,
+        rules: Rules::ALL_ON.without_extensions().with(Rule::Signatures),
+        ..small_config()
+    }
 }
 
 impl Tab {

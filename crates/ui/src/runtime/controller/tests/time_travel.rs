@@ -2,6 +2,7 @@
 
 use super::browser::{act, open};
 use crate::model::command::{Command, Travel};
+use crate::model::shortcuts::Stride;
 use crate::runtime::controller::Controller;
 use crate::testing::at;
 
@@ -29,7 +30,7 @@ fn play_overrules_the_hold_until_the_next_seek() {
     let mut controller = in_the_past();
     controller.send(Command::Play(true));
     assert!(controller.is_playing());
-    controller.send(Command::Travel(Travel::StepBack));
+    controller.send(Command::Travel(Travel::StepBack(Stride::Event)));
     assert!(!controller.is_playing());
 }
 

@@ -1,7 +1,7 @@
 //! Lists the checks that a message's receiver makes, phrased in the first person and in the
 //! engine's order.
 //!
-//! Nothing is evaluated here. The [`Decision`] names the check that stopped the message, so earlier
+//! Nothing is evaluated here. The [`Checked`] names the check that stopped the message, so earlier
 //! checks passed and later ones were skipped.
 
 use super::state::range;
@@ -11,26 +11,20 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::{AppendEntries, AppendOutcome, InstallSnapshot, Message, RequestVote};
 use raftbank_sim::trace::Envelope;
-use raftbank_why::{Decision, Handling, Response, commits_by_signed_block};
+use raftbank_why::{Checked, Handling, Response, commits_by_signed_block};
 
 /// Returns the checks for a message; none if they are unknown or the paper has none for it.
 pub(crate) fn of(rules: Rules, envelope: &Envelope, handling: &Handling) -> Vec<Check> {
     let Packet::Raft(message, _) = &*envelope.packet else { return Vec::new() };
     let is_unverified =
-        matches!(handling.decision, Decision::Invalid(..)) && !rules.is_on(Rule::Verification);
+        matches!(handling.checked, Checked::Invalid(..)) && !rules.is_on(Rule::Verification);
     if is_unverified
-        || matches!(handling.decision, Decision::Lying | Decision::Ignored | Decision::Unknown)
+        || matches!(handling.checked, Checked::Lying | Checked::Ignored | Checked::Unknown)
     {
         return Vec::new();
     }
-    let mut list = CheckList {
-        rules,
-        from: envelope.from,
-        to: envelope.to,
-        handling,
-        checks: Vec::new(),
-        is_refused: false,
-    };
+    let mut list =
+        CheckList { rules, from: envelope.from, handling, checks: Vec::new(), is_refused: false };
     match message {
         Message::RequestVote(request) => list.vote_request(request),
         Message::AppendEntries(append) => list.append_request(append),
@@ -44,13 +38,13 @@ pub(crate) fn of(rules: Rules, envelope: &Envelope, handling: &Handling) -> Vec<
 }
 
 /// Returns the fields that caused a message to be refused.
-pub(crate) fn deciding_fields(decision: &Decision) -> &'static [&'static str] {
-    match decision {
-        Decision::StaleTerm(_) | Decision::NewerTerm => &["term"],
-        Decision::AlreadyVoted(_) => &["candidateId"],
-        Decision::LogIsNewer(_) => &["lastLogIndex", "lastLogTerm"],
-        Decision::LogMismatch(_) => &["prevLogIndex", "prevLogTerm"],
-        Decision::Invalid(..) => &["entries[]", "data[]"],
+pub(crate) fn deciding_fields(checked: &Checked) -> &'static [&'static str] {
+    match checked {
+        Checked::StaleTerm(_) | Checked::NewerTerm => &["term"],
+        Checked::AlreadyVoted(_) => &["candidateId"],
+        Checked::LogIsNewer(_) => &["lastLogIndex", "lastLogTerm"],
+        Checked::LogMismatch(_) => &["prevLogIndex", "prevLogTerm"],
+        Checked::Invalid(..) => &["entries[]", "data[]"],
         _ => &[],
     }
 }
@@ -59,7 +53,6 @@ pub(crate) fn deciding_fields(decision: &Decision) -> &'static [&'static str] {
 struct CheckList<'a> {
     rules: Rules,
     from: Endpoint,
-    to: Endpoint,
     handling: &'a Handling,
     checks: Vec<Check>,
     is_refused: bool,
@@ -129,74 +122,45 @@ impl CheckList<'_> {
         Some(format!("It is higher, so I move to term {term}{role}."))
     }
 
+    /// Adds a check of a request. The inspector's headline has the reason if it `has_failed`.
+    fn test(&mut self, text: impl Into<String>, has_failed: bool) {
+        self.ask(text, has_failed.then(|| "So I refuse.".to_owned()));
+    }
+
     /// Adds the first check for any request: its term must not be behind the receiver's (§5.1).
     fn request_term(&mut self) {
-        let refusal = match self.handling.decision {
-            Decision::StaleTerm(own) => {
-                Some(format!("I am in term {own} already, so I stop here."))
-            }
-            _ => None,
-        };
-        self.ask(format!("Is {}'s term at least as high as mine?", self.from), refusal);
+        let is_stale = matches!(self.handling.checked, Checked::StaleTerm(_));
+        self.test(format!("Is {}'s term at least as high as mine?", self.from), is_stale);
         self.explain(self.new_term());
     }
 
     /// Adds the checks of RequestVote (Figure 2), and those that this bank adds to it.
     fn vote_request(&mut self, request: &RequestVote) {
-        let (from, decision) = (self.from, &self.handling.decision);
+        let (from, checked) = (self.from, &self.handling.checked);
         self.request_term();
 
         // A server that hears a leader refuses to vote, unless that leader asked for the election.
         if self.rules.is_on(Rule::CheckQuorum) && !request.transfer {
-            let refusal = match *decision {
-                Decision::LeaderIsAlive(id) if Endpoint::Server(id) == self.to => {
-                    Some("I lead, and a majority still answers me.".to_owned())
-                }
-                Decision::LeaderIsAlive(id) => {
-                    Some(format!("I have just heard from {id}, so I stay with it."))
-                }
-                _ => None,
-            };
             let question = "Am I without a working leader? (Not in Figure 2: dissertation §4.2.3.)";
-            self.ask(question, refusal);
+            self.test(question, matches!(checked, Checked::Leads | Checked::HearsLeader(_)));
         }
 
         // A server has one vote in each term (§5.2). A pre-vote does not spend it.
         if !request.pre_vote {
-            let refusal = match decision {
-                Decision::AlreadyVoted(id) if Endpoint::Server(*id) == self.to => {
-                    Some("I voted for myself.".to_owned())
-                }
-                Decision::AlreadyVoted(id) => Some(format!("I gave it to {id}.")),
-                _ => None,
-            };
-            self.ask(format!("Is my vote in this term still free, or {from}'s already?"), refusal);
+            let question = format!("Is my vote in this term still free, or {from}'s already?");
+            self.test(question, matches!(checked, Checked::AlreadyVoted(_)));
         }
 
-        // The election restriction compares the last terms first, and then the lengths (§5.4.1).
         let question = format!("Is {from}'s log at least as up to date as mine?");
-        let refusal = match decision {
-            Decision::LogIsNewer(own) if own.term == request.last_log.term => Some(format!(
-                "Both end in term {}, but mine is longer: it ends at index {}.",
-                own.term, own.index
-            )),
-            Decision::LogIsNewer(own) => Some(format!(
-                "Mine ends in term {}, which is later. Length does not matter then.",
-                own.term
-            )),
-            _ => None,
-        };
         if self.rules.is_on(Rule::ElectionRestriction) {
-            self.ask(question, refusal)
+            self.test(question, matches!(checked, Checked::LogIsNewer(_)))
         } else {
             self.step(question, "not asked", Some("This rule is switched off.".to_owned()))
         }
-        if *decision == Decision::Abstains {
-            let refusal = "I lost some, and I cannot be sure that this candidate has them.";
-            let question = "Do I have all entries that I saved? (Not in Figure 2.)";
-            self.ask(question, Some(refusal.to_owned()));
+        if *checked == Checked::Abstains {
+            self.test("Do I have all entries that I saved? (Not in Figure 2.)", true);
         }
-        if *decision == Decision::Accepted {
+        if *checked == Checked::Accepted {
             let vote = if request.pre_vote { "would vote" } else { "vote" };
             self.decide(format!("So I {vote} for {from}."));
         }
@@ -205,31 +169,21 @@ impl CheckList<'_> {
     /// Adds the five steps of AppendEntries (Figure 2), and the bank's own check of the blocks.
     fn append_request(&mut self, append: &AppendEntries<Block>) {
         let (index, term) = (append.prev_log.index, append.prev_log.term);
-        let decision = &self.handling.decision;
+        let checked = &self.handling.checked;
         self.request_term();
 
-        // This is the consistency check (§5.3). A mismatch holds the term of the receiver's own
-        // entry, or `Some(None)` if it has none there, or `None` if the trace cannot tell.
-        let refusal = match decision {
-            Decision::LogMismatch(Some(Some(own))) => {
-                Some(format!("Mine is from term {own}, so I stop here."))
-            }
-            Decision::LogMismatch(Some(None)) => {
-                Some("My log is shorter, so I stop here.".to_owned())
-            }
-            Decision::LogMismatch(None) => Some("So I stop here.".to_owned()),
-            _ => None,
-        };
+        // This is the consistency check (§5.3).
+        let differs = matches!(checked, Checked::LogMismatch(_));
         if index == Index::ZERO {
-            self.ask("Do our logs agree before index 1?", refusal);
+            self.test("Do our logs agree before index 1?", differs);
             self.explain(Some("All logs do.".to_owned()));
         } else if self.rules.is_on(Rule::AppendConsistency) {
-            self.ask(format!("Do I have a block {index} from term {term}?"), refusal);
+            self.test(format!("Do I have a block {index} from term {term}?"), differs);
         } else {
-            self.ask(format!("Do I have any block {index}?"), refusal);
+            self.test(format!("Do I have any block {index}?"), differs);
             self.explain(Some("The rule that compares its term is switched off.".to_owned()));
         }
-        if *decision == Decision::Accepted {
+        if *checked == Checked::Accepted {
             self.decide("So I accept the message.".to_owned());
         }
         if self.rules.is_on(Rule::Verification) && !append.is_heartbeat() {
@@ -252,17 +206,13 @@ impl CheckList<'_> {
     }
 
     fn verify(&mut self, question: &str) {
-        let refusal = match &self.handling.decision {
-            Decision::Invalid(index, why) => Some(format!("At block {index}: {why}.")),
-            _ => None,
-        };
-        self.ask(question, refusal);
+        self.test(question, matches!(self.handling.checked, Checked::Invalid(..)));
     }
 
     /// Adds the steps of InstallSnapshot (Figure 13).
     fn snapshot_request(&mut self, part: &InstallSnapshot) {
         self.request_term();
-        if matches!(self.handling.decision, Decision::Invalid(..)) {
+        if matches!(self.handling.checked, Checked::Invalid(..)) {
             self.verify("Is the snapshot valid? (Not in Figure 13: this bank's own check.)");
         }
         let is_installed =
@@ -291,15 +241,13 @@ impl CheckList<'_> {
 
     /// Adds the first two checks for any reply: its term, and whether the receiver still awaits it.
     fn result_term(&mut self, role: &str) {
-        let refusal = match self.handling.decision {
-            Decision::StaleTerm(own) => {
-                Some(format!("I am in term {own} already, so I ignore it."))
-            }
-            Decision::NewerTerm => self.new_term(),
+        let refusal = match self.handling.checked {
+            Checked::StaleTerm(own) => Some(format!("I am in term {own} already, so I ignore it.")),
+            Checked::NewerTerm => self.new_term(),
             _ => None,
         };
         self.ask("Is its term the same as mine?", refusal);
-        let is_late = self.handling.decision == Decision::NotWaiting;
+        let is_late = self.handling.checked == Checked::NotWaiting;
         self.ask(format!("Am I still {role}?"), is_late.then(|| "So I ignore it.".to_owned()));
     }
 
@@ -336,7 +284,7 @@ impl CheckList<'_> {
 
     fn snapshot_result(&mut self) {
         self.result_term("the leader");
-        if self.handling.decision == Decision::Accepted {
+        if self.handling.checked == Checked::Accepted {
             self.decide(format!("So I note how much of the snapshot {} has.", self.from));
         }
         self.commit_more();

@@ -12,53 +12,20 @@ pub(crate) use state::of_server;
 use crate::features::inspector::paper::{InPaper, Receiver, Reply};
 use crate::model::queries::messages::drop_reason;
 use raftbank_bank::base::Endpoint;
-use raftbank_bank::server::{Fact, Packet};
-use raftbank_raft::Message;
+use raftbank_bank::server::Fact;
 use raftbank_sim::sim::World;
 use raftbank_sim::trace::Envelope;
-use raftbank_why::{Decision, Delivery, DeliveryOutcome, Handling, Response};
+use raftbank_why::{Checked, Delivery, DeliveryOutcome, Handling, Response};
 
 /// Builds the section for a message, and highlights the fields for which it is refused.
 pub(crate) fn of_message(world: &World, delivery: &Delivery) -> InPaper {
     let mut paper = fields::of(&delivery.envelope);
     if let DeliveryOutcome::Handled(handling) = &delivery.outcome {
-        let deciding = checks::deciding_fields(&handling.decision);
+        let deciding = checks::deciding_fields(&handling.checked);
         let rows = paper.tables.iter_mut().flat_map(|table| &mut table.rows);
         rows.for_each(|row| row.decides = deciding.contains(&row.name));
     }
     InPaper { receiver: receiver(world, delivery), ..paper }
-}
-
-/// Explains in one sentence why the receiver refuses a message, if it does.
-pub(crate) fn refusal(delivery: &Delivery) -> Option<String> {
-    let DeliveryOutcome::Handled(Handling { decision, response: Some(_), .. }) = &delivery.outcome
-    else {
-        return None;
-    };
-    let (to, is_forecast) = (delivery.envelope.to, delivery.is_forecast);
-    let reason = match decision {
-        Decision::StaleTerm(term) => format!("it has reached term {term}"),
-        Decision::LeaderIsAlive(leader) if Endpoint::Server(*leader) == to => "it leads".to_owned(),
-        Decision::LeaderIsAlive(leader) => format!("it has just heard from {leader}"),
-        Decision::AlreadyVoted(other) => format!("its vote went to {other}"),
-        Decision::LogIsNewer(_) => "its own log is more up to date".to_owned(),
-        Decision::Abstains => "it has lost blocks".to_owned(),
-        Decision::LogMismatch(own) => {
-            let Packet::Raft(Message::AppendEntries(append), _) = &*delivery.envelope.packet else {
-                return None;
-            };
-            let (index, term) = (append.prev_log.index, append.prev_log.term);
-            // `own` is the term of the receiver's block there: `Some(None)` if it has none, and
-            // `None` if the trace cannot tell.
-            match own {
-                Some(Some(own)) => format!("its block {index} is from term {own}, not term {term}"),
-                _ => format!("it lacks the leader's block {index}"),
-            }
-        }
-        Decision::Invalid(index, _) => format!("block {index} is invalid"),
-        _ => return None,
-    };
-    Some(format!("{to} {}: {reason}.", if is_forecast { "will refuse" } else { "refuses" }))
 }
 
 /// Describes what a message's receiver does with it: its checks and its reply.
@@ -106,21 +73,21 @@ fn without_checks(to: Endpoint, handling: &Handling) -> Option<String> {
         Fact::BecameCandidate(term) => Some(format!("starts an election in term {term}")),
         _ => None,
     });
-    Some(match &handling.decision {
-        Decision::Lying => {
+    Some(match &handling.checked {
+        Checked::Lying => {
             format!("{to} is made to lie, so its checks cannot be told from what it says.")
         }
-        Decision::Unknown => {
+        Checked::Unknown => {
             format!("Cannot tell: the events that are kept do not show what {to} decided.")
         }
-        Decision::Ignored => format!(
+        Checked::Ignored => format!(
             "{to} drops it. It lacks a valid signature, or contradicts what {to} knows for certain."
         ),
-        Decision::StaleTerm(term) => {
+        Checked::StaleTerm(term) => {
             format!("{to} ignores it, because it has reached term {term}.")
         }
-        Decision::Invalid(index, why) => format!("{to} refuses block {index}: {why}."),
-        Decision::NotWaiting => format!("{to} ignores it, because its role has changed."),
+        Checked::Invalid(index, why) => format!("{to} refuses block {index}: {why}."),
+        Checked::NotWaiting => format!("{to} ignores it, because its role has changed."),
         _ => format!("{to} {}.", effect?),
     })
 }

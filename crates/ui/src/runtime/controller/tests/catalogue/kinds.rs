@@ -5,10 +5,14 @@
 use raftbank_bank::base::Map;
 use std::path::Path;
 
-/// The modules below `features` that word the headline, the tracker, the cards, the captions, the
-/// servers' balances, the attacks, the alarms, the offers, the risk of a browser crash and the
+/// The modules below `features` that word the headline, the decisions, the tracker, the cards, the
+/// captions, the servers' balances, the attacks, the alarms, the offers, the risk of a browser crash and the
 /// question whose work this is.
 const MODULES: &[&str] = &[
+    "../../../why/src/decision/wording/election.rs",
+    "../../../why/src/decision/wording/mod.rs",
+    "../../../why/src/decision/wording/replication.rs",
+    "../../../why/src/decision/wording/request.rs",
     "../model/queries/loss_text.rs",
     "attacks/attack.rs",
     "attacks/definition.rs",
@@ -24,6 +28,8 @@ const MODULES: &[&str] = &[
     "balances/mod.rs",
     "banks/durability.rs",
     "clients/line.rs",
+    "decisions/action.rs",
+    "decisions/mod.rs",
     "diagram/bank.rs",
     "diagram/roles.rs",
     "hand_in/whose.rs",

@@ -31,6 +31,7 @@ use raftbank_scenario::library::{Chapter, LIBRARY};
 use raftbank_scenario::{Scenario, prepare_lesson_exactly};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::swarm;
+use raftbank_sim::trace::EventId;
 use std::collections::BTreeSet;
 use visits::{RARE_RUNS, VISITS};
 
@@ -42,6 +43,7 @@ const RANDOM_RUN_STRIDE: u64 = 211;
 struct Moment {
     /// The moves that lead to it.
     scenario: String,
+    last_event: EventId,
     sentences: Vec<String>,
     /// The rows of *Your attacks* that the moment before had, and this one lacks.
     vanished_rows: Vec<String>,
@@ -122,8 +124,11 @@ impl Catalogue {
 
     /// Adds what a tab shows, unless it says the same as at the moment before.
     fn add(&mut self, tab: &Tab, scenario: &str) {
-        let sentences = sentences::of(tab);
         let before = self.moments.last().filter(|before| scenario.starts_with(&before.scenario));
+        let last_event = tab.controller.simulation().trace().last_id();
+        let read = before.map(|before| before.last_event).filter(|read| *read <= last_event);
+        let mut sentences = sentences::of(tab);
+        sentences.extend(sentences::decisions(tab, read.unwrap_or(EventId(0))));
         if before.is_some_and(|before| before.sentences == sentences) {
             return;
         }
@@ -135,6 +140,7 @@ impl Catalogue {
         let earlier = before.into_iter().flat_map(|before| &before.sentences);
         self.moments.push(Moment {
             scenario: scenario.to_owned(),
+            last_event,
             vanished_rows: earlier.filter(has_vanished).cloned().collect(),
             facts: facts::of(tab),
             circumstances: facts::circumstances(tab),

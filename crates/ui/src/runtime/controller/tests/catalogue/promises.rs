@@ -44,7 +44,7 @@ fn check_results(tab: &Tab, shown: &mut Map<u64, Row>) {
     if !tab.controller.session.run.kind.is_own() || !tab.controller.branches().is_live_now() {
         return;
     }
-    for row in &tab.controller.attacks_panel(Extent::List).unwrap().score.rows {
+    for row in &tab.controller.attacks_panel(Extent::CountOnly).unwrap().score.rows {
         match row.id.map(|id| (id, shown.get(&id))) {
             Some((_, Some(earlier))) => assert_eq!(row, earlier),
             Some((id, None)) if row.outcome() != Outcome::Open => {
@@ -95,13 +95,17 @@ fn keeps_its_word(tab: &mut Tab, label: &str) -> bool {
             (network.loss, network.corruption) == (0, 0) && pays(tab)
         }
         "Watch" => page.playback.playing,
-        "Stop the load" => !tab.world().load().is_on(),
+        "Stop the automatic payments" => !tab.world().load().is_on(),
         "Stop the random faults" => tab.world().chaos() == Chaos::Off,
         "Check the signatures" => matches!(*page.narration, Narration::SignatureCheck(_)),
         "Show it" => matches!(page.sidebar, Sidebar::Inspector { .. }),
         "See them all" => page.state.shows_workspace,
         _ => match label.split(' ').collect::<Vec<_>>()[..] {
             ["Show", "the", ..] => matches!(*page.narration, Narration::Alarm(_)),
+            // The clock has stood still here, so the newest line can be of the present moment.
+            ["Go", "back", "to", ..] => {
+                page.current_decision().is_some() || tab.world().turn() == turn
+            }
             ["Go", "to" | "one", ..] => tab.world().turn() < turn,
             ["Remove", liar, ..] => {
                 pays(tab) && !members(tab.world()).contains(liar.parse().unwrap())

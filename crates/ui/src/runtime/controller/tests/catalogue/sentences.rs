@@ -1,19 +1,25 @@
 //! Writes down what a page says, a line for each of its parts.
 
 use super::super::tab::Tab;
-use crate::features::attacks::guide::Explanation;
 use crate::features::attacks::{Kind, Row};
 use crate::features::balances::{Balance, ClientBalances, ServerBalances};
 use crate::features::banks::SaveStatus;
+use crate::features::decisions::{Current, DecisionList};
 use crate::features::diagram::ClusterDiagram;
 use crate::features::diagram::client_card::CardText;
 use crate::features::narrator::Narration;
 use crate::features::sidebar::Suggestion;
 use crate::features::tracker::Tracker;
+use crate::model::explanation::Explanation;
 use crate::model::queries::rules;
 use crate::model::selection::{DiagramState, Pane};
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
-use raftbank_bank::base::AccountId;
+use raftbank_bank::base::{AccountId, Map};
+use raftbank_sim::trace::EventId;
+use raftbank_why::decision::{Decision, Decisions, Tense};
+
+/// The most decisions that can lie between two of one round.
+const ROUND_MAX: usize = 12;
 
 pub(super) fn of(tab: &Tab) -> Vec<String> {
     let page = tab.controller.page();
@@ -66,8 +72,9 @@ pub(super) fn of(tab: &Tab) -> Vec<String> {
         lines.push(format!("{}: {}", panel.title, panel.score.summary()));
         lines.extend(panel.score.rows.iter().map(attack));
         if let Some(next) = &panel.next {
-            let label =
-                next.offer.as_ref().map_or("disabled while this step plays", |(label, _)| label);
+            let offer = next.offer.as_ref().map(|(label, _)| label.as_str());
+            let label = offer.unwrap_or("disabled while this step plays");
+            lines.extend(next.link.iter().map(|link| format!("in place of Next: {link}")));
             lines.push(format!(
                 "{} [Next: {label}]",
                 next.step.map(Kind::count).unwrap_or_default()
@@ -113,12 +120,50 @@ fn narration(page: &PageModel, lines: &mut Vec<String>) {
             Narration::Receipt(_) | Narration::Lesson(_) => (&None, &[][..]),
         };
     lines.extend(explanation.clone());
+    if let Some(DecisionList { current, lines: latest }) = page.decisions.as_deref() {
+        lines.extend(current.iter().map(|Current { explanation, .. }| {
+            format!("paused: {} {}", explanation.headline, explanation.reason)
+        }));
+        lines.extend(latest.iter().map(|line| format!("latest: {} {}", line.time, line.text)));
+    }
     lines.extend(offers.iter().map(|suggestion| format!("offer: {}", offer(suggestion))));
     if !footer.is_empty() {
         let buttons: Vec<_> = footer.buttons.iter().map(|button| &button.name).collect();
         lines.push(format!("footer: {} {buttons:?}", footer.text));
     }
     lines.extend(page.narration.has_tracker().then(|| tracker(&page.tracker)));
+}
+
+/// Words the decisions after an event, as the inspector does before and after them and a step in between.
+/// Only the last of each wording is kept.
+pub(super) fn decisions(tab: &Tab, after: EventId) -> Vec<String> {
+    let simulation = tab.controller.simulation();
+    let decisions = Decisions::new(simulation.world(), simulation.trace());
+    let mut joined: Vec<Decision> = Vec::new();
+    for decision in simulation.trace().after(after).filter_map(|event| decisions.at(event)) {
+        if !joined.iter_mut().rev().take(ROUND_MAX).any(|earlier| earlier.join(&decision)) {
+            joined.push(decision);
+        }
+    }
+    let mut lines = Map::new();
+    for decision in joined {
+        let [future, present, past] =
+            [Tense::Future, Tense::Present, Tense::Past].map(|tense| decision.wording(tense));
+        let label = decision.refusal().map(|label| format!(" [on the reply: {label}]"));
+        let line = format!(
+            "decision at {}: {}{}{} [before: {}] [afterwards: {}]",
+            decision.at,
+            present.text(),
+            label.unwrap_or_default(),
+            present.source.map(|source| format!(" [in {source}]")).unwrap_or_default(),
+            future.statement,
+            past.text()
+        );
+        lines.insert(present.text().replace(char::is_numeric, ""), (decision.event, line));
+    }
+    let mut lines = Vec::from_iter(lines.into_values());
+    lines.sort();
+    lines.into_iter().map(|(_, line)| line).collect()
 }
 
 fn tracker(tracker: &Tracker) -> String {

@@ -7,6 +7,7 @@ use crate::features::hand_in::workbook::Record;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, Travel};
 use crate::model::hand_in::HandInCommand;
+use crate::model::shortcuts::Stride;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
@@ -81,7 +82,7 @@ pub(super) const VISITS: &[Visit] = &[
     visit(5, "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; wait 500"),
     visit(5, "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; wait 500; crash $L; crash $2; lie $1 off; restart $3; restart $4; wait 2000; restart $L; restart $2; wait 1000; press Show the"),
     visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; restart $L; wait 500; reload; wait 1500"),
-    visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; reload; wait 1500; share"),
+    visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; reload; wait 1500; share; press Watch; wait 100"),
     visit(3, "pay; crash $1; crash $2; crash $L; edit $1 block/2 removed; edit $2 block/2 removed; edit $L block/2 removed; reload; wait 500; share"),
     visit(3, "lie $1 forget-blocks; lie $2 forget-blocks; pay; crash $L; lie $1 off; lie $2 off; wait 2000"),
     visit(3, "pay; pay and lose the storage’s newest writes; wait 1500"),
@@ -89,6 +90,8 @@ pub(super) const VISITS: &[Visit] = &[
     visit(5, "pay; crash $1; crash $L; wait 100"),
     visit(3, "cut $1 -> $L; wait 2000; look back"),
     visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; restart $L; wait 500; crash $1; wait 40"),
+    visit(1, "crash $L; disk $L 2s; restart $L; wait 1500; disk $L 1ms; wait 4000"),
+    visit(3, "pay; step; step one event; press Pay Bob; step; step; Bob: balance; partition $L | $1 $2; partition $1 | $L $2; unite; step"),
     visit(3, "the journal stalls; pay"),
     visit(3, "the journal fails; pay"),
     visit(3, "open a challenge"),
@@ -99,6 +102,7 @@ pub(super) const VISITS: &[Visit] = &[
 /// Scenarios whose settings or length a visit does not have.
 pub(super) const RARE_RUNS: &[&str] = &[
     "cluster leader=S1 mempool=1; Bob: transfer Carol 1 via S1; run 30ms; Carol: transfer Bob 1 via S1; Carol: transfer Bob 1 via S1; Alice: transfer Bob 1 via S1; run 70ms",
+    "cluster leader=S1 mempool=1; Bob: transfer Carol 1 via S1; run 30ms; Carol: transfer Bob 1 via S1; Carol: transfer Bob 1 via S1; Alice: transfer Bob 1 via S1; run 2s",
     "cluster leader=S1 block=1 attempts=10000; Bob: transfer Carol 1 via S1; run 30ms; Alice: transfer Bob 1 via S1; run 30ms",
     "cluster servers=3 leader=S1; run until quiet; crash S2; members S1-S2; run 2s",
     "cluster servers=3 leader=S1 off=exactly-once difficulty=2; cut S1 -> Alice; Alice: transfer Bob 10 via S1; run 1s; heal; run 2s; load 100/s; run 3s; load off; run 1s",
@@ -143,6 +147,8 @@ pub(super) fn make(tab: &mut Tab, text: &str, inspect: &mut dyn FnMut(&Tab)) {
             }
         }
         ["press", ref words @ ..] => tab.press(&words.join(" ")),
+        ["step"] => tab.send(Command::Step(Stride::Decision)),
+        ["step", "one", "event"] => tab.send(Command::Step(Stride::Event)),
         ["pay"] => {
             tab.press("Pay Bob");
             make(tab, "wait 400", inspect);

@@ -1,6 +1,7 @@
 //! Tests that a question gets the answer that the student gave to it, and no other.
 
 use super::*;
+use crate::model::shortcuts::Stride;
 use raftbank_scenario::library::LIBRARY;
 
 fn standing(controller: &mut Controller) -> String {
@@ -10,7 +11,9 @@ fn standing(controller: &mut Controller) -> String {
 #[test]
 fn nothing_but_an_option_or_skip_passes_a_new_question() {
     let next = Command::Lesson(LessonCommand::Next);
-    for command in [next, Command::Play(true), Command::Step, Command::PlayToNextMark] {
+    for command in
+        [next, Command::Play(true), Command::Step(Stride::Event), Command::PlayToNextMark]
+    {
         let mut controller = open();
         controller.open_lesson(TERMS, QUESTION);
         assert_eq!(standing(&mut controller), "Your first answer counts, and is saved.");

@@ -3,6 +3,7 @@
 use super::*;
 use crate::features::hand_in::workbook::Workbook;
 use crate::model::hand_in::Delivery;
+use crate::model::shortcuts::Stride;
 use crate::runtime::controller::Sidebar;
 
 impl Controller {
@@ -76,9 +77,14 @@ fn nothing_counts_and_no_time_passes_before_the_question_is_answered() {
         let mut ben = browser.open(Display::Page);
         ben.open_lesson(lesson, step);
         let turn = ben.simulation().world().turn();
-        for command in
-            [&answer, &skip, &next, &Command::Play(true), &Command::Step, &act("pause S1")]
-        {
+        for command in [
+            &answer,
+            &skip,
+            &next,
+            &Command::Play(true),
+            &Command::Step(Stride::Event),
+            &act("pause S1"),
+        ] {
             ben.send(command.clone());
             ben.frame(50.0);
             assert!(ben.is_asked() && ben.screen.notice.is_some(), "{lesson}: {command:?}");

@@ -114,7 +114,10 @@ pub(super) fn sentences(tab: &Tab, view: &View) -> Checked {
     let page = tab.controller.page();
     let pointer = match &page.sidebar {
         Sidebar::Guide(guide) => guide.explanation.pointer.as_ref(),
-        Sidebar::Narration => page.narration.step().and_then(|step| step.tour.pointer.as_ref()),
+        Sidebar::Narration => match page.current_decision() {
+            Some(current) => current.explanation.pointer.as_ref(),
+            None => page.narration.step().and_then(|step| step.tour.pointer.as_ref()),
+        },
         _ => None,
     };
     if page.pointed.is_some() && page.pointed != pointer.map(|pointer| pointer.target) {

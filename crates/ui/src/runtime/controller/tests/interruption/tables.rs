@@ -12,6 +12,7 @@ use crate::model::command::{
 use crate::model::hand_in::HandInCommand;
 use crate::model::queries::actions::remedy;
 use crate::model::selection::Panel;
+use crate::model::shortcuts::Stride;
 use crate::model::standing::{Needs, leader_id};
 use crate::model::tamper::{TamperCommand, Tampering};
 use crate::runtime::controller::{OpenPanel, Sidebar};
@@ -43,6 +44,9 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("the rule off", &[UpTo(Kind::RuleOff)], &[NEXT, Wait(3), Settle, Press("Show the violated"), Press("Run it again"), Settle]),
     flow("the rule on", &[UpTo(Kind::RuleOn)], &[NEXT, Wait(3), Settle, NEXT]),
     flow("a partition by hand", PAID, &[Press("Partition"), PAY, Settle, Press("Heal")]),
+    flow("going back in the guide", &[UpTo(Kind::Heal)], &[Press("Back"), Press("Back"), NEXT, NEXT, NEXT, Settle]),
+    flow("going back from a sandbox", &[UpTo(Kind::Lie)], &[Press("Back"), NEXT, Settle]),
+    flow("stepping through an election", PAID, &[Press("Crash the leader"), STEP, STEP, STEP, STEP_BACK, Press("Go back to"), PLAY, Settle]),
     flow("the tour", &[], &[OPEN_TOUR, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD]),
     flow("the tour’s mining", &[OPEN_TOUR], &[PAY, Wait(3), ONWARD, Settle]),
     flow("the tour’s election", &[OPEN_TOUR, ONWARD, ONWARD, ONWARD, ONWARD], &[Press("Crash"), Wait(9), ONWARD, Wait(2), ONWARD, Wait(2)]),
@@ -88,6 +92,7 @@ pub(super) const INTERRUPTIONS: &[Move] = &[
     Do("join a group", |tab| from_menu(tab, "Join")),
     Do("inspect a follower", |tab| from_menu(tab, "Inspect")),
     PLAY,
+    STEP,
     Do("seek", seek),
     Press("Undo"),
     Press("Close"),
@@ -107,6 +112,9 @@ const NEXT: Move = Press("Next");
 const PAY: Move = Press("Pay Bob");
 const PAID: &[Move] = &[Settle, PAY, Settle, Wait(1)];
 const PLAY: Move = Do("play or pause", |tab| Some(Command::Play(!tab.controller.is_playing())));
+const STEP: Move = Do("step", |_| Some(Command::Step(Stride::Decision)));
+const STEP_BACK: Move =
+    Do("step back", |_| Some(Command::Travel(Travel::StepBack(Stride::Decision))));
 const START_AGAIN: Move = Do("start again", |_| Some(Command::Reset { seed: 3 }));
 const OPEN_TOUR: Move = Do("open the tour", |_| Some(Command::OpenLesson(TOUR)));
 const TAMPER: Move = Do("press a block", press_block);

@@ -49,7 +49,10 @@ fn each_move_is_one_action_and_the_last_one_heals() {
         assert_eq!(choose(controller, server, label).len(), 1, "{label}");
     }
     press(controller, "S4");
-    assert_eq!(labels(controller), ["Crash S4", "Cut off", "Join S1 and S3", "Join S5", "Inspect"]);
+    assert_eq!(
+        labels(controller),
+        ["Crash S4", "Cut off", "Join S1 and S3", "Join S5", "Time out now", "Inspect"]
+    );
     assert_eq!(choose(controller, "S5", "Crash S5"), ["crash S5"]);
     press(controller, "S5");
     assert_eq!(labels(controller), ["Restart S5", "Join S1 and S3", "Join S2 and S4", "Inspect"]);
@@ -74,10 +77,10 @@ fn an_entry_that_ceases_to_apply_keeps_its_place() {
     let controller = &mut five_servers();
     press(controller, "S2");
     controller.act_for_script(Action::Crash { server: id("S2") }).unwrap();
-    assert_eq!(labels(controller), ["Crash S2", "Cut off", "Inspect"]);
+    assert_eq!(labels(controller), ["Crash S2", "Cut off", "Time out now", "Inspect"]);
     let entries = controller.shown_server_menu().unwrap().entries;
     let enabled: Vec<bool> = entries.iter().map(|entry| entry.is_enabled).collect();
-    assert_eq!(enabled, [false, true, true]);
+    assert_eq!(enabled, [false, true, false, true]);
 }
 
 #[test]

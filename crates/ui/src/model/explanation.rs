@@ -1,6 +1,7 @@
 //! A headline with its reason, and the time that it takes to read them.
 
-use crate::model::pointer::{Pointer, Target};
+use super::pointer::{Pointer, Target};
+use raftbank_why::decision::Wording;
 
 /// The real time in which a reader notices a new sentence, and finds what it points at.
 const GLANCE_MS: f64 = 1_000.0;
@@ -10,7 +11,7 @@ const WORD_MS: f64 = 250.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Explanation {
-    /// The event of a moment, or the result of a step.
+    /// A decision, the event of a moment, or the result of a step.
     pub headline: String,
     /// The cause of that.
     pub reason: String,
@@ -18,9 +19,16 @@ pub(crate) struct Explanation {
     pub pointer: Option<Pointer>,
 }
 
+impl From<Wording> for Explanation {
+    fn from(Wording { statement, reason, pointer, .. }: Wording) -> Self {
+        let pointer = pointer.map(|(words, subject)| Pointer { words, target: subject.into() });
+        Self { headline: statement, reason, pointer }
+    }
+}
+
 impl Explanation {
     /// Builds an explanation whose words in `[brackets]` point at a target.
-    pub(super) fn pointing(target: Target, headline: &str, reason: &str) -> Self {
+    pub(crate) fn pointing(target: Target, headline: &str, reason: &str) -> Self {
         let marked = [headline, reason]
             .into_iter()
             .find_map(|text| Some(text.split_once('[')?.1.split_once(']')?.0));
@@ -31,7 +39,7 @@ impl Explanation {
         }
     }
 
-    pub(super) fn plain(headline: &str, reason: &str) -> Self {
+    pub(crate) fn plain(headline: &str, reason: &str) -> Self {
         Self { headline: headline.to_owned(), reason: reason.to_owned(), pointer: None }
     }
 

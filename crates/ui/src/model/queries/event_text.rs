@@ -1,4 +1,4 @@
-//! Splits an event into the two columns of the Log view.
+//! Puts a single event into words, for the Log and for a step that decides nothing.
 
 use crate::model::queries::action_text;
 use crate::model::queries::messages::{drop_reason, name, with_article};

@@ -1,0 +1,181 @@
+//! Tests of the decisions in the sidebar, and of the steps between them.
+
+use super::browser::act;
+use super::tab::{Tab, signed};
+use crate::features::decisions::{Current, DecisionList};
+use crate::model::command::{Command, Travel};
+use crate::model::pointer::Target;
+use crate::model::shortcuts::Stride;
+use raftbank_bank::base::{Rule, ServerId};
+use raftbank_sim::sim::Config;
+use test_effort::effort;
+
+const STEP: Command = Command::Step(Stride::Decision);
+
+fn server(number: u8) -> ServerId {
+    ServerId::new(number).unwrap()
+}
+
+/// Opens a bank that S1 leads, in which the visitor has paid once.
+fn paid(config: Config, seed: u64) -> Tab {
+    let mut tab = Tab::open(config, seed);
+    tab.settle();
+    if tab.world().leader() != Some(server(1)) {
+        tab.send(act("transfer leadership S1"));
+        tab.wait(5);
+    }
+    tab.press("Pay Bob");
+    tab.settle();
+    tab.wait(2);
+    tab
+}
+
+fn decisions(tab: &Tab) -> DecisionList {
+    DecisionList::clone(&tab.controller.page().decisions.expect("the sidebar has the standing"))
+}
+
+fn current(tab: &Tab) -> Current {
+    decisions(tab).current.expect("a decision has the headline")
+}
+
+fn said(current: &Current) -> String {
+    format!("{} {}", current.explanation.headline, current.explanation.reason)
+}
+
+/// Steps until a sentence has these words, and returns that one.
+#[track_caller]
+fn step_to(tab: &mut Tab, words: &str) -> Current {
+    let mut sentences = Vec::new();
+    for _ in 0..60 {
+        tab.send(STEP);
+        sentences.push(said(&current(tab)));
+        if said(&current(tab)).contains(words) {
+            return current(tab);
+        }
+    }
+    panic!("no step says “{words}”: {sentences:#?}");
+}
+
+#[test]
+fn every_step_of_an_election_has_a_new_sentence_with_a_reason() {
+    for seed in 0..effort(3, 30) {
+        let mut tab = paid(signed(5), seed as u64);
+        tab.press("Crash the leader");
+        let mut before = String::new();
+        while tab.world().leader().is_none() {
+            tab.send(STEP);
+            let now = current(&tab);
+            assert_ne!(said(&now), before, "seed {seed}");
+            assert!(now.explanation.pointer.is_some() && now.reading.source.is_some(), "{now:?}");
+            assert!(now.explanation.word_count() <= 50, "{now:?}");
+            assert_eq!(
+                tab.controller.page().pointed,
+                now.explanation.pointer.as_ref().map(|pointer| pointer.target)
+            );
+            before = said(&now);
+        }
+        assert!(before.contains("wins the election"), "seed {seed}: {before}");
+    }
+}
+
+#[test]
+fn a_stale_candidate_is_refused_for_its_log() {
+    let mut tab = paid(signed(3), 7);
+    tab.send(act("crash S3"));
+    tab.press("Pay Bob");
+    tab.settle();
+    tab.send(Command::Play(false));
+    tab.send(act("crash S1"));
+    tab.send(act("restart S3"));
+    assert_eq!(current(&tab).explanation.headline, "S3 restarts as a follower.");
+
+    let menu = tab.controller.server_menu(server(3)).entries;
+    let entry = menu.into_iter().find(|entry| entry.label == "Time out now").unwrap();
+    tab.send(entry.command);
+    let refusal = step_to(&mut tab, "refuses");
+    assert_eq!(
+        said(&refusal),
+        "S2 refuses to vote for S3. S3’s log ends at block 2, and S2’s at block 3 of the same term. \
+         As leader, S3 could erase committed payments."
+    );
+    assert!(matches!(tab.controller.page().pointed, Some(Target::Copy(id, _)) if id == server(3)));
+    let code = Command::Change(Some("change&handler=on_request_vote".into()));
+    assert_eq!(refusal.reading.links, [("In the code", code)]);
+}
+
+#[test]
+fn a_returning_server_deposes_the_leader_unless_there_is_a_pre_vote() {
+    let rejoined = |config| {
+        let mut tab = paid(config, 7);
+        tab.send(act("partition S3 | S1 S2"));
+        tab.wait(20);
+        tab.send(act("heal"));
+        tab
+    };
+    let deposed = step_to(&mut rejoined(signed(3)), "steps down as leader");
+    assert!(
+        said(&deposed)
+            .ends_with("S3 raised its term while it was cut off, which pre-vote would prevent.")
+    );
+    assert!(deposed.reading.links.contains(&("Lesson: pre-vote", Command::OpenLesson("pre_vote"))));
+
+    let rules = signed(3).rules.with(Rule::PreVote).with(Rule::CheckQuorum);
+    let mut tab = rejoined(Config { rules, ..signed(3) });
+    tab.send(act("nudge S3"));
+    step_to(&mut tab, "would not vote for S3");
+    tab.send(Command::Play(true));
+    tab.wait(10);
+    assert_eq!(tab.world().leader(), Some(server(1)));
+}
+
+#[test]
+fn a_playing_bank_keeps_its_headline_and_a_press_on_a_line_goes_back() {
+    let mut tab = paid(signed(3), 7);
+    tab.press("Crash the leader");
+    tab.settle();
+    let DecisionList { current: None, lines } = decisions(&tab) else { panic!("it flickers") };
+    let won = lines.iter().find(|line| line.text.contains("won the election")).unwrap();
+    let now = tab.world().now();
+
+    tab.send(Command::Jump(won.event));
+    tab.frame(0.0);
+    assert!(tab.world().now() < now);
+    assert_eq!(current(&tab).explanation.headline, won.text.replace("won", "wins"));
+}
+
+#[test]
+fn stepping_back_shows_the_sentences_that_stepping_forward_did() {
+    let mut tab = paid(signed(5), 7);
+    tab.press("Crash the leader");
+    let mut forward = Vec::from_iter((0..8).map(|_| {
+        tab.send(STEP);
+        said(&current(&tab))
+    }));
+    forward.pop();
+    for sentence in forward.iter().rev() {
+        tab.send(Command::Travel(Travel::StepBack(Stride::Decision)));
+        assert_eq!(said(&current(&tab)), *sentence);
+    }
+}
+
+#[test]
+fn a_step_in_an_idle_bank_says_so_and_a_single_event_is_named() {
+    let mut tab = paid(signed(3), 7);
+    tab.send(STEP);
+    assert!(said(&current(&tab)).starts_with("Nothing was decided in that step. S1 leads"));
+    tab.send(Command::Step(Stride::Event));
+    assert_eq!(current(&tab).explanation.reason, "That event needs no decision.");
+}
+
+#[test]
+fn a_screen_reader_hears_a_decision_only_after_a_step() {
+    let mut tab = paid(signed(5), 7);
+    tab.press("Crash the leader");
+    for _ in 0..20 {
+        tab.wait(1);
+        assert!(!tab.controller.screen.announcement.contains("vote for"));
+    }
+    tab.press("Crash the leader");
+    let timeout = step_to(&mut tab, "times out");
+    assert_eq!(*tab.controller.screen.announcement, said(&timeout));
+}

@@ -1,0 +1,213 @@
+//! Derives the decisions of replication: a follower's acceptance of blocks, and a leader's commit or
+//! why there is none yet.
+
+use super::Kind;
+use crate::context::{ExplainContext, reported};
+use crate::past::{self, OwnEntry};
+use crate::reply::arrived;
+use crate::signed_commit::commits_by_signed_block;
+use raftbank_bank::base::{Index, Rule, ServerId, Set, Term};
+use raftbank_bank::server::Fact;
+use raftbank_raft::{AppendOutcome, Message, Position};
+use raftbank_sim::trace::{Event, EventId, EventKind, Trace};
+use raftbank_view::Tally;
+
+/// The number of events within which the reply to the previous heartbeat is looked for.
+const HEARTBEAT_EVENTS: u64 = 128;
+
+/// The blocks that a follower accepts from a leader.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Store {
+    pub leader: ServerId,
+    pub first: Position,
+    pub last: Position,
+    /// Its own entry at `first`, if it overwrites one.
+    pub replaced: Option<OwnEntry>,
+}
+
+/// The reason why a leader does not commit a block.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Shortfall {
+    /// It counts copies only on these voters.
+    Copies(Tally),
+    /// A majority has the block, but that is from before this term of the leader's (§5.4.2).
+    OldTerm(Term),
+    /// A majority has the block, but has not signed one and the same.
+    Signatures,
+}
+
+/// A follower's report of how far its log matches a leader's.
+#[derive(Clone, Copy)]
+struct Acknowledgement {
+    follower: ServerId,
+    leader: ServerId,
+    term: Term,
+    index: Index,
+}
+
+impl Acknowledgement {
+    fn arriving(event: &Event) -> Option<Self> {
+        let (follower, leader, Message::AppendEntriesReply(reply)) = arrived(event)? else {
+            return None;
+        };
+        let AppendOutcome::Accepted { match_index: index } = reply.outcome else { return None };
+        Some(Self { follower, leader, term: reply.term, index })
+    }
+
+    /// Whether it tells its leader all that `other` does.
+    fn covers(self, other: Self) -> bool {
+        (self.follower, self.leader, self.term) == (other.follower, other.leader, other.term)
+            && self.index >= other.index
+    }
+}
+
+/// Whether an event is the arrival of an acknowledgement that does not just repeat the last one.
+pub(super) fn is_new_acknowledgement(trace: &Trace, event: &Event) -> bool {
+    Acknowledgement::arriving(event).is_some_and(|new| {
+        let recent = (event.id.0.saturating_sub(HEARTBEAT_EVENTS)..event.id.0).rev();
+        let mut earlier =
+            recent.filter_map(|id| Acknowledgement::arriving(trace.get(EventId(id))?));
+        new.index > Index::ZERO && !earlier.any(|old| old.covers(new))
+    })
+}
+
+/// Derives what a follower has accepted, if `appended` is the last block of an append's `arrival`.
+pub(super) fn store(
+    context: &ExplainContext<'_>,
+    follower: ServerId,
+    appended: &Event,
+    arrival: &Event,
+) -> Option<Store> {
+    let (leader, _, Message::AppendEntries(_)) = arrived(arrival)? else { return None };
+    let mut blocks = Vec::new();
+    let mut is_truncated = false;
+    for event in context.caused_by(arrival) {
+        match reported(event, follower) {
+            Some(Fact::Appended(_)) if event.id > appended.id => return None,
+            Some(Fact::Appended(block)) => {
+                blocks.push(Position { index: block.height(), term: block.term() });
+            }
+            Some(Fact::Truncated(_)) => is_truncated = true,
+            _ => {}
+        }
+    }
+    let (first, last) = (*blocks.first()?, *blocks.last()?);
+    let replaced = is_truncated.then(|| past::term_at(context, follower, arrival.id, first.index));
+    Some(Store { leader, first, last, replaced })
+}
+
+/// Derives why a leader does not commit the block whose acknowledgement arrives in an event.
+pub(super) fn wait(
+    context: &ExplainContext<'_>,
+    leader: ServerId,
+    arrival: &Event,
+) -> Option<Kind> {
+    let new = Acknowledgement::arriving(arrival)?;
+    let commits = |event: &Event| matches!(reported(event, leader), Some(Fact::Committed(_)));
+    if context.caused_by(arrival).any(commits) {
+        return None;
+    }
+    let copies = Copies::before(context, leader, new.index, arrival.id)?;
+    let is_news = copies.leader_term == new.term && !copies.holders.contains(&new.follower);
+    if copies.is_committed || !is_news {
+        return None;
+    }
+    let members = past::members(context, leader, arrival.id)?;
+    let tally = Tally::of(&members, |id| id == new.follower || copies.holders.contains(&id));
+    let shortfall = if !tally.counted.contains(&new.follower) {
+        return None;
+    } else if !tally.is_quorum() {
+        Shortfall::Copies(tally)
+    } else if copies.block_term < new.term && context.is_on(Rule::CommitCurrentTerm) {
+        Shortfall::OldTerm(new.term)
+    } else if commits_by_signed_block(context.world.config().rules) {
+        Shortfall::Signatures
+    } else {
+        return None;
+    };
+    Some(Kind::Waits { block: Position { index: new.index, term: copies.block_term }, shortfall })
+}
+
+/// Derives the commit that a server reports, unless it has only learned of it.
+pub(super) fn commit(
+    context: &ExplainContext<'_>,
+    leader: ServerId,
+    event: &Event,
+    index: Index,
+) -> Option<Kind> {
+    let input = context.cause(event)?;
+    let is_reply = match arrived(input) {
+        Some((.., Message::AppendEntriesReply(_))) => true,
+        None if matches!(input.kind, EventKind::Persisted(..)) => false,
+        _ => return None,
+    };
+    let copies = Copies::before(context, leader, index, EventId(input.id.0 + 1));
+    if copies.is_none() && !is_reply {
+        return None;
+    }
+    let basis = copies.and_then(|copies| {
+        let members = past::members(context, leader, input.id)?;
+        let tally = Tally::of(&members, |id| copies.holders.contains(&id));
+        tally.is_quorum().then_some((copies.block_term, tally))
+    });
+    Some(Kind::Commits { index, basis })
+}
+
+/// A leader's knowledge of one block of its log.
+struct Copies {
+    leader_term: Term,
+    block_term: Term,
+    /// The leader, and the followers that have acknowledged the block in the leader's term.
+    holders: Set<ServerId>,
+    /// Whether some server knows that the block is committed.
+    is_committed: bool,
+}
+
+impl Copies {
+    /// Reads the events before `until`, back to the one that brought the block. Returns `None` if the
+    /// server does not lead, or if the trace does not reach that far.
+    fn before(
+        context: &ExplainContext<'_>,
+        leader: ServerId,
+        index: Index,
+        until: EventId,
+    ) -> Option<Self> {
+        let mut acknowledgements = Vec::new();
+        let (mut leader_term, mut is_committed) = (None, false);
+        for event in context.before(until) {
+            let counts = |found: &Acknowledgement| found.leader == leader && found.index >= index;
+            acknowledgements.extend(Acknowledgement::arriving(event).filter(counts));
+            let EventKind::Server(server, fact) = &event.kind else { continue };
+            let block = match fact {
+                Fact::Committed(commit) => {
+                    is_committed |= *commit >= index;
+                    continue;
+                }
+                Fact::Applied { block, .. } => {
+                    is_committed |= block.height() >= index;
+                    continue;
+                }
+                _ if *server != leader => continue,
+                Fact::BecameLeader(term) => {
+                    leader_term.get_or_insert(*term);
+                    continue;
+                }
+                Fact::BecameFollower(..) | Fact::Recovered { .. } if leader_term.is_none() => {
+                    return None;
+                }
+                // A leader reports its own block as appended first, and before that as mined.
+                Fact::Mined { block, .. } if block.height() == index => block,
+                Fact::Appended(block) if block.height() == index && leader_term.is_some() => block,
+                Fact::Recovered { blocks, .. } => {
+                    blocks.iter().find(|block| block.height() == index)?
+                }
+                _ => continue,
+            };
+            let leader_term = leader_term.unwrap_or(block.term());
+            let current = acknowledgements.iter().filter(|found| found.term == leader_term);
+            let holders = current.map(|found| found.follower).chain([leader]).collect();
+            return Some(Self { leader_term, block_term: block.term(), holders, is_committed });
+        }
+        None
+    }
+}

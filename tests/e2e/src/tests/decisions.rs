@@ -1,0 +1,105 @@
+//! Tests that the page answers what students ask about an election, within two presses.
+
+use super::paper_terms::tap_message;
+use e2e::Page;
+
+/// Script that says whether the first element with a text lies whole inside the sidebar's box.
+const IS_IN_VIEW: &str = "
+    const sidebar = document.querySelector('.sidebar');
+    const all = [...sidebar.querySelectorAll('h1, p, button')];
+    const box = all.find((it) => it.innerText.includes(arguments[0]))?.getBoundingClientRect();
+    const outer = sidebar.getBoundingClientRect();
+    return box !== undefined && box.top >= outer.top - 1 && box.bottom <= outer.bottom + 1";
+
+async fn script(page: &Page, action: &str, then_ms: u32) {
+    const ACT: &str =
+        "raftbank.act(arguments[0]); return raftbank.run(arguments[1]).then(() => null)";
+    page.run(ACT, vec![action.into(), then_ms.into()]).await;
+}
+
+async fn is_read_without_scrolling(page: &Page, words: &str) {
+    let is_in_view = async || page.run(IS_IN_VIEW, vec![words.into()]).await == true;
+    page.wait_until(&format!("“{words}” is in view"), is_in_view).await;
+}
+
+/// Presses *Step* until the sidebar's headline has these words.
+async fn step_to(page: &Page, words: &str) {
+    let headline = page.sidebar().any("heading");
+    for _ in 0..30 {
+        let before = page.sidebar().text().await;
+        page.button("Step").click().await;
+        page.wait_until("the step is told", async || page.sidebar().text().await != before).await;
+        if headline.text().await.contains(words) {
+            return;
+        }
+    }
+    panic!("no step says “{words}”");
+}
+
+/// Pauses a bank whose leader has committed a payment that the returned server has missed.
+async fn with_a_stale_follower(page: &Page) -> &'static str {
+    page.state().await;
+    page.start_fixed_bank().await;
+    page.pause().await;
+    page.run("return raftbank.run(1500).then(() => null)", vec![]).await;
+    let stale = if page.leader().await == "S1" { "S2" } else { "S1" };
+    script(page, &format!("crash {stale}"), 0).await;
+    script(page, "Alice: transfer Bob 10", 1_500).await;
+    script(page, &format!("restart {stale}"), 0).await;
+    stale
+}
+
+/// What if it times out first? Why did they not vote? Where is that in the paper, and in the code?
+pub(crate) async fn an_election_by_hand_is_explained(page: &Page) {
+    let stale = with_a_stale_follower(page).await;
+    let sidebar = page.sidebar();
+    page.server(stale).click().await;
+    page.find("menuitem", "Time out now").click().await;
+    is_read_without_scrolling(page, &format!("{stale} times out, and asks for votes in term 2."))
+        .await;
+
+    step_to(page, &format!("to vote for {stale}.")).await;
+    is_read_without_scrolling(page, "could erase committed payments").await;
+    sidebar.find("link", "In the paper: §5.4.1").appears().await;
+    page.assert_accessible("html", "a decision has the headline").await;
+
+    step_to(page, "wins the election for term 3").await;
+    is_read_without_scrolling(page, &format!("Term 2 had no winner: {stale} got too few votes."))
+        .await;
+    sidebar.button("In the code").click().await;
+    let selected = "const it = document.activeElement;
+        return it.value?.slice(it.selectionStart, it.selectionEnd) ?? ''";
+    let is_marked = async || page.run(selected, vec![]).await.to_string().contains("on_vote_reply");
+    page.wait_patiently("the function is selected", is_marked).await;
+}
+
+pub(crate) async fn an_election_by_hand_is_explained_on_a_phone(page: &Page) {
+    page.set_viewport(390, 720).await;
+    an_election_by_hand_is_explained(page).await;
+}
+
+/// A vote request tells what its receiver will do, and a server why it did so afterwards.
+pub(crate) async fn a_message_and_a_server_give_the_same_reason(page: &Page) {
+    let stale = with_a_stale_follower(page).await;
+    page.enable_touch().await;
+    script(page, &format!("nudge {stale}"), 8).await;
+    tap_message(page, "#picture path.m-vote").await;
+    page.sidebar().shows(&format!("will refuse to vote for {stale}.")).await;
+    page.sidebar().button("In the code").appears().await;
+
+    page.run("return raftbank.run(60).then(() => null)", vec![]).await;
+    page.inspect("S5").await;
+    page.sidebar().shows(&format!("S5 refused to vote for {stale}.")).await;
+    page.sidebar().shows("could erase committed payments").await;
+}
+
+/// On the shortest phones too, the line that leads back to the guide is in view.
+pub(crate) async fn the_guide_stays_within_reach(page: &Page) {
+    with_a_stale_follower(page).await;
+    page.action("Crash the leader").click().await;
+    page.action("Pay Bob 10").click().await;
+    for (width, height) in [(375, 553), (360, 600), (390, 720)] {
+        page.set_viewport(width, height).await;
+        is_read_without_scrolling(page, "the guide").await;
+    }
+}
