@@ -39,7 +39,11 @@ impl Json {
             }
             (_, Some(fields)) if depth < DEPTH_MAX => {
                 let parts = split(fields);
-                let fields = parts.chunks_exact(2).map(|pair| (pair[0].to_owned(), child(pair[1])));
+                let fields = parts
+                    .as_chunks::<2>()
+                    .0
+                    .iter()
+                    .map(|pair| (pair[0].to_owned(), child(pair[1])));
                 Self::Object(fields.collect())
             }
             _ => Self::Text(text.to_owned()),

@@ -81,7 +81,7 @@ impl<S: WorkStore> OwnLogs<S> {
             && cells.filled_count() < self.whole.cells.filled_count();
 
         if has_removed || has_changed && (is_entered || self.drafts.has(&before.fragment)) {
-            let mut continued = Some(before.fragment.as_str()).filter(|_| !self.is_passing);
+            let mut continued = (!self.is_passing).then_some(before.fragment.as_str());
             self.is_passing = if has_changed { self.drafts.has(fragment) } else { self.is_passing };
             if has_removed {
                 self.drafts.keep(&self.whole.fragment, continued.take());

@@ -235,8 +235,9 @@ impl Metrics {
 
     /// Halves the number of buckets by merging each pair.
     fn coarsen(&mut self) {
-        let pairs = self.finished.chunks_exact(2);
-        self.finished = pairs.map(|pair| Arc::new(Bucket::both(&pair[0], &pair[1]))).collect();
+        let (pairs, _) = self.finished.as_chunks();
+        self.finished =
+            pairs.iter().map(|[first, second]| Arc::new(Bucket::both(first, second))).collect();
         self.width = self.width.times(2);
     }
 

@@ -16,7 +16,7 @@ pub(crate) fn current(current: &Current, send: &Callback<Command>) -> Html {
 
 /// Renders the list. It is no live region, because a playing bank would never let a reader finish.
 pub(crate) fn list(lines: &[Line], send: &Callback<Command>) -> Html {
-    let item = |line: &Line| {
+    let row = |line: &Line| {
         html! {
             <li key={line.event}>
                 <button type="button" title="Go back to this moment" onclick={press(send, Command::Jump(line.event))}>
@@ -25,5 +25,5 @@ pub(crate) fn list(lines: &[Line], send: &Callback<Command>) -> Html {
             </li>
         }
     };
-    html! { <ol class="decisions" aria-label="Latest decisions">{ for lines.iter().map(item) }</ol> }
+    html! { <ol class="decisions" aria-label="Latest decisions">{ for lines.iter().map(row) }</ol> }
 }

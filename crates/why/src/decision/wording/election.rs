@@ -75,11 +75,11 @@ impl Speaker<'_> {
         is_granted: bool,
         checked: &Checked,
     ) -> Wording {
-        let (it, term) = (self.it(), request.term);
+        let (pronoun, term) = (self.it(), request.term);
         let would = if is_granted { "would" } else { "would not" };
         let statement = match (request.pre_vote, is_granted) {
             (true, _) => {
-                format!("{} that {it} {would} vote for {candidate}.", self.they("say", "said"))
+                format!("{} that {pronoun} {would} vote for {candidate}.", self.they("say", "said"))
             }
             (_, true) => format!("{} for {candidate}.", self.they("vote", "voted")),
             (_, false) => format!("{} to vote for {candidate}.", self.they("refuse", "refused")),
@@ -217,7 +217,7 @@ impl Speaker<'_> {
             Role::Leader => (format!("{} down as leader.", self.they("step", "stepped")), "led"),
             _ => (format!("{} up its campaign.", self.they("give", "gave")), "ran in"),
         };
-        let it = self.number("It", "They");
+        let pronoun = self.number("It", "They");
         let say = |reason: String| Wording::new(statement.clone(), reason).at_server(self.server());
         match cause {
             StepDown::LaterTerm { term: later, from, returning } => {
@@ -228,7 +228,7 @@ impl Speaker<'_> {
                     None => "A server that sees a newer term becomes a follower".to_owned(),
                 };
                 say(format!(
-                    "{it} {was} term {term}, but a message from {from} showed the newer term \
+                    "{pronoun} {was} term {term}, but a message from {from} showed the newer term \
                      {later}. {rule}."
                 ))
                 .in_paper("5.1")

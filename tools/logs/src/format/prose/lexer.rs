@@ -120,8 +120,7 @@ impl<'a> Lexer<'a> {
         if count(b'.') == 3 && count(b':') == 1 {
             return self.push(&[Word::Server(Label::Noun)], chain.len());
         }
-        if !chain.contains("::") && [b':', b'/', b'-'].into_iter().any(|symbol| count(symbol) >= 2)
-        {
+        if !chain.contains("::") && (*b":/-").into_iter().any(|symbol| count(symbol) >= 2) {
             // A date or a time of day, with its zone.
             self.at +=
                 count_while(rest, |byte| byte.is_ascii_digit() || b".:/-+TZ".contains(&byte));

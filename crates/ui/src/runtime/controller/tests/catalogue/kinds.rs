@@ -87,7 +87,7 @@ fn wordings(source: &str) -> Vec<String> {
         .map(|line| line.trim_end_matches('\\'))
         .collect();
     let parts: Vec<&str> = code.split('"').collect();
-    let literals = parts.chunks_exact(2).filter(|pair| !pair[0].ends_with(".expect("));
+    let literals = parts.as_chunks::<2>().0.iter().filter(|pair| !pair[0].ends_with(".expect("));
     let has_words = |text: &String| {
         text.trim().contains(' ')
             && fixed_parts(text).any(|part| part.contains(char::is_alphabetic))
