@@ -165,7 +165,7 @@ pub(crate) async fn leaving_compare_cancels_a_rule_switch(page: &Page) {
     page.sidebar().button("Close").click().await;
     page.sidebar().button("Leave").click().await;
     assert_eq!(listed(page, "balances.Alice").await, json!([70]));
-    assert_eq!(page.state().await["safety"]["rules_off"], json!([]));
+    assert_eq!(page.state().await["safety"]["rules_off"], json!(["pre-vote", "check-quorum"]));
     reload_to(page, 70).await;
 }
 
@@ -209,7 +209,7 @@ pub(crate) async fn a_bank_is_renamed_downloaded_deleted_and_opened_from_its_fil
     pay(page, 30).await;
     start_again(page).await;
     let list = open_list(page).await;
-    list.shows("1 payment · 5 servers · used just now").await;
+    list.shows("1 payment · 5 servers · Raft as in the paper · used just now").await;
     list.button("Rename Bank 1").click().await;
     list.text_field("Name of the bank").fill(" ").await;
     list.shows("Write a name").await;

@@ -40,7 +40,6 @@ async fn step_to(page: &Page, words: &str) {
 async fn with_a_stale_follower(page: &Page) -> &'static str {
     page.state().await;
     page.start_fixed_bank().await;
-    page.pause().await;
     page.run("return raftbank.run(1500).then(() => null)", vec![]).await;
     let stale = if page.leader().await == "S1" { "S2" } else { "S1" };
     script(page, &format!("crash {stale}"), 0).await;

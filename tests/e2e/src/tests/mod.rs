@@ -162,7 +162,7 @@ pub(crate) const TESTS: &[Test] = tests![
     workspace::a_stored_block_is_tampered_with,
     chain_strip::a_block_is_tampered_with_in_place [Mission],
     chain_strip::the_strip_forks_and_the_heal_overwrites_the_loser [Mission],
-    screens::every_screen_shows_the_fork_and_the_detour,
+    screens::every_screen_shows_the_fork_and_the_payment,
     screens::forced_colours_keep_marks_and_outlines,
     workspace::the_space_time_diagram_zooms_pans_and_selects,
     workspace::the_clients_history_shows_the_first_error,

@@ -30,7 +30,7 @@ async fn matching(page: &Page, script: &str, selectors: &[&str]) -> Value {
     page.run(script, vec![json!(selectors)]).await
 }
 
-pub(crate) async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
+pub(crate) async fn every_screen_shows_the_fork_and_the_payment(page: &Page) {
     fork(page).await;
     // The last size is a laptop at 200% zoom.
     for (width, height) in [(820, 1180), (768, 1024), (390, 844), (360, 640), (640, 360)] {
@@ -41,7 +41,7 @@ pub(crate) async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
             page.run("document.querySelector('.with-strip').scrollBy(0, innerHeight)", vec![])
                 .await;
         }
-        let wanted = [".what b", ".fork-row .block-card", ".strip-row .is-twin", "li.is-detour"];
+        let wanted = [".what b", ".fork-row .block-card", ".strip-row .is-twin", ".tracker h2"];
         let at = format!("{width} by {height}");
         assert_eq!(matching(page, OUT_OF_VIEW, &wanted).await, json!([]), "{at}");
         assert_eq!(text_faults(page).await, json!([]), "{at}");
@@ -55,6 +55,8 @@ pub(crate) async fn forced_colours_keep_marks_and_outlines(page: &Page) {
     let media = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
     page.devtools("Emulation.setEmulatedMedia", media).await;
     fork(page).await;
+    // A finished request has no rows.
+    play(page, &[("Alice: transfer Bob 1 via S2", 100)]).await;
     let framed = [".tracker", ".tracker li > i", ".wallet", ".wallet .button", ".three .button"];
     assert_eq!(matching(page, OUT_OF_VIEW, &framed).await, json!([]));
     assert_eq!(matching(page, WITHOUT_LINES, &framed).await, json!([]));

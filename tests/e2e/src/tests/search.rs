@@ -47,7 +47,7 @@ pub(crate) async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page:
     sidebar.button("Try with the rule on").click().await;
     sidebar.shows("With the rule on, every invariant holds in this run.").await;
     page.assert_no_violations().await;
-    assert_eq!(page.state().await["safety"]["rules_off"], json!([]));
+    assert_eq!(page.state().await["safety"]["rules_off"], json!(["pre-vote", "check-quorum"]));
 
     timeline.find("tab", "Your run").click().await;
     page.wait_until("the user's bank is back", async || snapshot(page).await == before).await;

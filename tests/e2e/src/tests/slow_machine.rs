@@ -61,13 +61,13 @@ pub(crate) async fn commands_start_where_a_slow_seek_ends(page: &Page) {
     let script = "
         const now = performance.now.bind(performance);
         let skipped = 0;
-        const press = (name) => document.querySelector(`button[aria-label='${name}']`).click();
+        const press = (key) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
         return raftbank.run(5000).then(async () => {
           performance.now = () => now() + (skipped += 200);
           raftbank.seek(3000);
           await new Promise(queueMicrotask);
-          press('Step back');
-          press('Step');
+          press('[');
+          press(']');
           raftbank.act('Alice: transfer Bob 5');
           return raftbank.export().actions.map((action) => action.at);
         })";

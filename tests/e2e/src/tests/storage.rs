@@ -191,7 +191,7 @@ pub(crate) async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     page.go(page.address()).await;
     let sidebar = page.sidebar();
     sidebar.shows("open in another tab").await;
-    sidebar.button("Continue").click().await;
+    sidebar.button("Use this copy").click().await;
     super::banks::expect_status(page, "Another tab has your bank").await;
     page.open_from_menu("Help").await;
     sidebar.shows("What you see is not saved").await;

@@ -187,6 +187,9 @@ pub(crate) async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
 /// A link is cut in one direction with the mouse and restored with the keyboard. The Links, Log and
 /// Follow views all show the cut.
 pub(crate) async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
+    // With pre-vote, so that the follower that hears nothing does not depose the leader.
+    page.start_with(5, &[]).await;
+    page.button("Play").click().await;
     let leader = page.leader_in_real_time().await;
     let other = if leader == "S1" { "S2" } else { "S1" };
     let (outgoing, back) = (format!("{leader} to {other}"), format!("{other} to {leader}"));

@@ -15,6 +15,7 @@ use crate::features::lesson::narration as lesson;
 use crate::features::lesson::page::{LessonPage, Means};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::{self, Banner};
+use crate::features::sidebar::imported_run::ImportedRun;
 use crate::features::sidebar::receipt::Receipt;
 use crate::features::sidebar::{
     Alarm, ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone, lie, violation,
@@ -142,12 +143,15 @@ impl Narrator {
         if let Some(receipt) = &self.receipt {
             return Narration::Receipt(receipt.clone());
         }
+        // An alarm waits only for the words that the sender has given the run.
+        let has_words = |run: &ImportedRun| run.name.is_some() || run.caption.is_some();
+        let is_introduced = input.kind.description().is_some_and(has_words);
         banner::refused(&input.banners)
-            .or_else(|| self.banner(input).is_none().then(|| cover(input))?)
+            .or_else(|| (is_introduced && self.banner(input).is_none()).then(|| cover(input))?)
             .map(Narration::Notice)
             .or_else(|| self.alarm(input))
             .or_else(|| lesson_page(input).map(Narration::Lesson))
-            .or_else(|| self.banner(input).map(Narration::Notice))
+            .or_else(|| self.banner(input).or_else(|| cover(input)).map(Narration::Notice))
             .unwrap_or_else(|| {
                 Narration::Bank(BankState::of(
                     input,

@@ -203,7 +203,7 @@ pub(crate) async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
 
 pub(crate) async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(page: &Page) {
     for (release, first_answer, survived, next_step) in
-        [("3a1f8f4d", "They rise", 3, None), ("21ce56d3", "Still 100", 4, Some("Step 6 of 9"))]
+        [("3a1f8f4d", "They rise", 3, None), ("21ce56d3", "Still 100", 4, Some("at step 6"))]
     {
         open_tab(page, release).await;
         page.sidebar().named("Continue as").click().await;

@@ -82,7 +82,7 @@ pub(super) const VISITS: &[Visit] = &[
     visit(5, "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; wait 500"),
     visit(5, "lie $1 forget-blocks; crash $3; crash $4; Alice: transfer Bob 10 via $L; wait 500; crash $L; crash $2; lie $1 off; restart $3; restart $4; wait 2000; restart $L; restart $2; wait 1000; press Show the"),
     visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; restart $L; wait 500; reload; wait 1500"),
-    visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; reload; wait 1500; share; press Watch; wait 100"),
+    visit(3, "lie $1 forget-blocks; crash $2; Alice: transfer Bob 10 via $L; wait 500; lie $1 off; crash $L; restart $2; wait 2000; reload; wait 1500; share"),
     visit(3, "pay; crash $1; crash $2; crash $L; edit $1 block/2 removed; edit $2 block/2 removed; edit $L block/2 removed; reload; wait 500; share"),
     visit(3, "lie $1 forget-blocks; lie $2 forget-blocks; pay; crash $L; lie $1 off; lie $2 off; wait 2000"),
     visit(3, "pay; pay and lose the storage’s newest writes; wait 1500"),
