@@ -24,12 +24,12 @@ async fn is_read_without_scrolling(page: &Page, words: &str) {
 
 /// Presses *Step* until the sidebar's headline has these words.
 async fn step_to(page: &Page, words: &str) {
-    let headline = page.sidebar().any("heading");
+    let headline = "return document.querySelector('.sidebar h1').innerText";
     for _ in 0..30 {
         let before = page.sidebar().text().await;
         page.button("Step").click().await;
         page.wait_until("the step is told", async || page.sidebar().text().await != before).await;
-        if headline.text().await.contains(words) {
+        if page.run(headline, vec![]).await.to_string().contains(words) {
             return;
         }
     }
@@ -66,10 +66,9 @@ pub(crate) async fn an_election_by_hand_is_explained(page: &Page) {
     is_read_without_scrolling(page, &format!("Term 2 had no winner: {stale} got too few votes."))
         .await;
     sidebar.button("In the code").click().await;
-    let selected = "const it = document.activeElement;
-        return it.value?.slice(it.selectionStart, it.selectionEnd) ?? ''";
-    let is_marked = async || page.run(selected, vec![]).await.to_string().contains("on_vote_reply");
-    page.wait_patiently("the function is selected", is_marked).await;
+    let marked = "return document.querySelector('.is-handler')?.textContent ?? ''";
+    let is_marked = async || page.run(marked, vec![]).await.to_string().contains("on_vote_reply");
+    page.wait_patiently("the function is marked", is_marked).await;
 }
 
 pub(crate) async fn an_election_by_hand_is_explained_on_a_phone(page: &Page) {

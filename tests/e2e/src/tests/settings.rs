@@ -47,6 +47,7 @@ pub(crate) async fn the_papers_raft_is_one_press(page: &Page) {
     let rules_off = async || page.state().await["safety"]["rules_off"].clone();
     assert_eq!(rules_off().await, json!(["pre-vote", "check-quorum"]));
     page.open_from_menu("Settings").await;
+    page.sidebar().named("Rules").click().await;
     page.sidebar().button("Raft with extensions").click().await;
     page.reload().await;
     assert_eq!(rules_off().await, json!([]));
