@@ -23,6 +23,10 @@ impl Controller {
             return self.session.run.branches.step_by(limit, &mut self.session.run.mirror);
         }
         if self.session.run.script.is_waiting {
+            // Playback from the past has come back to the moment at which the lesson waits.
+            if self.session.run.playing {
+                self.play(false);
+            }
             return false;
         }
 
