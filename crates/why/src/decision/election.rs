@@ -211,10 +211,15 @@ pub(super) fn win(
 fn lost_terms(context: &ExplainContext<'_>, term: Term, until: EventId) -> Option<LostTerms> {
     // One pass back finds the newest earlier term with a leader, and who first ran in each later one.
     let mut led = Term(0);
+    // A winner may have sent nothing since, so the trace must reach back to an earlier election.
+    let mut is_on_record = context.trace.forgotten() == 0;
     let mut candidacies = Vec::new();
     for event in context.before(until) {
         match event.kind {
-            EventKind::Server(_, Fact::BecameLeader(of)) if of < term => led = led.max(of),
+            EventKind::Server(_, Fact::BecameLeader(of)) if of < term => {
+                led = led.max(of);
+                is_on_record = true;
+            }
             // The trace may have discarded that leader's election.
             EventKind::Sent(ref envelope) => {
                 let sent = raft_message(envelope).filter(|sent| is_replication(sent));
@@ -225,6 +230,9 @@ fn lost_terms(context: &ExplainContext<'_>, term: Term, until: EventId) -> Optio
             }
             _ => {}
         }
+    }
+    if !is_on_record {
+        return None;
     }
     let first_candidate = |of: Term| candidacies.iter().rfind(|(ran, _)| *ran == of && of > led);
     let earlier = (1..term.0).rev().map_while(|number| first_candidate(Term(number)));
