@@ -1,6 +1,7 @@
 //! Tests that the page answers what students ask about an election, within two presses.
 
 use super::paper_terms::tap_message;
+use super::readable::play;
 use e2e::Page;
 
 /// Script that says whether the first element with a text lies whole inside the sidebar's box.
@@ -10,12 +11,6 @@ const IS_IN_VIEW: &str = "
     const box = all.find((it) => it.innerText.includes(arguments[0]))?.getBoundingClientRect();
     const outer = sidebar.getBoundingClientRect();
     return box !== undefined && box.top >= outer.top - 1 && box.bottom <= outer.bottom + 1";
-
-async fn script(page: &Page, action: &str, then_ms: u32) {
-    const ACT: &str =
-        "raftbank.act(arguments[0]); return raftbank.run(arguments[1]).then(() => null)";
-    page.run(ACT, vec![action.into(), then_ms.into()]).await;
-}
 
 async fn is_read_without_scrolling(page: &Page, words: &str) {
     let is_in_view = async || page.run(IS_IN_VIEW, vec![words.into()]).await == true;
@@ -42,9 +37,9 @@ async fn with_a_stale_follower(page: &Page) -> &'static str {
     page.start_fixed_bank().await;
     page.run("return raftbank.run(1500).then(() => null)", vec![]).await;
     let stale = if page.leader().await == "S1" { "S2" } else { "S1" };
-    script(page, &format!("crash {stale}"), 0).await;
-    script(page, "Alice: transfer Bob 10", 1_500).await;
-    script(page, &format!("restart {stale}"), 0).await;
+    play(page, &[(&format!("crash {stale}"), 0)]).await;
+    play(page, &[("Alice: transfer Bob 10", 1_500)]).await;
+    play(page, &[(&format!("restart {stale}"), 0)]).await;
     stale
 }
 
@@ -80,7 +75,7 @@ pub(crate) async fn an_election_by_hand_is_explained_on_a_phone(page: &Page) {
 pub(crate) async fn a_message_and_a_server_give_the_same_reason(page: &Page) {
     let stale = with_a_stale_follower(page).await;
     page.enable_touch().await;
-    script(page, &format!("nudge {stale}"), 8).await;
+    play(page, &[(&format!("nudge {stale}"), 8)]).await;
     tap_message(page, "#picture path.m-vote").await;
     page.sidebar().shows(&format!("will refuse to vote for {stale}.")).await;
     page.sidebar().button("In the code").appears().await;
