@@ -142,3 +142,25 @@ async fn bob_is_paid(page: &Page, payments: usize) {
 async fn all_say(page: &Page, balance: u64) -> bool {
     page.servers().await.iter().all(|server| server["balances"]["Bob"] == json!(balance))
 }
+
+/// A thumb that stays on *Next* meets no other button, through the forgery and the lie too.
+pub(crate) async fn next_keeps_its_place_on_a_phone(page: &Page) {
+    const NEXT: &str = ".next-attack button";
+    page.set_viewport(390, 720).await;
+    page.leader_in_real_time().await;
+    let (_, first) = page.center_of(NEXT).await;
+    for offer in [
+        "Crash the leader",
+        "then partition the network",
+        "Heal the network",
+        "Cut the power",
+        "Forge a block",
+        "Let a server lie",
+        "Switch off a rule",
+    ] {
+        page.run("document.querySelector(arguments[0]).click()", vec![json!(NEXT)]).await;
+        attacks_show(page, offer).await;
+        let (_, now) = page.center_of(NEXT).await;
+        assert!((now - first).abs() <= 4.0, "before “{offer}”, it has moved from {first} to {now}");
+    }
+}
