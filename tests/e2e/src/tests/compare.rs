@@ -5,6 +5,7 @@ use super::hosting::{copy_built_page, wait_until_cached};
 use super::readable::assert_readable;
 use super::search::{COUNT_WORKERS, snapshot};
 use e2e::{Page, serve};
+use fantoccini::key::Key;
 use serde_json::json;
 
 const DOUBLE_SPEND: &str = "#compare=longest-chain&example=double_spend";
@@ -204,4 +205,26 @@ async fn play_double_spend(page: &Page, address: &str) {
         .await;
     page.sidebar().shows(REVERSED).await;
     page.region(BITCOIN).shows("1 reversed").await;
+}
+
+/// Compare's settings close as a menu does.
+pub(crate) async fn settings_close_at_escape_and_at_a_press_elsewhere(page: &Page) {
+    page.state().await;
+    page.button("Compare").click().await;
+    page.region(BITCOIN).appears().await;
+    page.enable_touch().await;
+    let choices = page.find("radiogroup", "Confirmations");
+    let is_closed = async || !choices.exists().await;
+
+    page.tap(".compare-settings summary").await;
+    choices.appears().await;
+    page.type_keys(&char::from(Key::Escape).to_string()).await;
+    page.wait_until("Escape has closed them", is_closed).await;
+    page.region(BITCOIN).appears().await;
+
+    // A second tap would come soon enough to be a double tap.
+    page.run("document.querySelector('.compare-settings').open = true", vec![]).await;
+    choices.appears().await;
+    page.tap(".sidebar h1").await;
+    page.wait_until("a press elsewhere has closed them", is_closed).await;
 }

@@ -4,13 +4,17 @@ use super::paper_terms::tap_message;
 use super::readable::play;
 use e2e::Page;
 
-/// Script that says whether the first element with a text lies whole inside the sidebar's box.
+/// Script that says whether the first element with a text lies whole inside the sidebar's box, and above the
+/// line of attacks that stays in view.
 const IS_IN_VIEW: &str = "
     const sidebar = document.querySelector('.sidebar');
     const all = [...sidebar.querySelectorAll('h1, p, button')];
-    const box = all.find((it) => it.innerText.includes(arguments[0]))?.getBoundingClientRect();
-    const outer = sidebar.getBoundingClientRect();
-    return box !== undefined && box.top >= outer.top - 1 && box.bottom <= outer.bottom + 1";
+    const found = all.find((element) => element.innerText.includes(arguments[0]));
+    if (found === undefined) return false;
+    const [box, outer] = [found, sidebar].map((element) => element.getBoundingClientRect());
+    const attacks = found.closest('.attacks') ? null : sidebar.querySelector('.attacks');
+    const bottom = Math.min(outer.bottom, attacks?.getBoundingClientRect().top ?? Infinity);
+    return box.top >= outer.top - 1 && box.bottom <= bottom + 1";
 
 async fn is_read_without_scrolling(page: &Page, words: &str) {
     let is_in_view = async || page.run(IS_IN_VIEW, vec![words.into()]).await == true;
@@ -94,5 +98,18 @@ pub(crate) async fn the_guide_stays_within_reach(page: &Page) {
     for (width, height) in [(375, 553), (360, 600), (390, 720)] {
         page.set_viewport(width, height).await;
         is_read_without_scrolling(page, "the guide").await;
+    }
+}
+
+/// The list gives way to the button that repairs a damaged server.
+pub(crate) async fn a_repair_stays_within_reach(page: &Page) {
+    let stale = with_a_stale_follower(page).await;
+    let damage = format!("edit {stale} state removed");
+    play(page, &[(&format!("crash {stale}"), 0), (&damage, 0), (&format!("restart {stale}"), 500)])
+        .await;
+    page.button("Play").click().await;
+    for (width, height) in [(375, 553), (360, 600), (390, 720)] {
+        page.set_viewport(width, height).await;
+        is_read_without_scrolling(page, "Repair from the others").await;
     }
 }

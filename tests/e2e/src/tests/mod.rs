@@ -101,6 +101,7 @@ pub(crate) const TESTS: &[Test] = tests![
     // The longest test of the mission starts first.
     first_minute::the_readmes_steps_work_at_the_default_speed [Mission],
     first_minute::next_alone_leads_to_the_ending,
+    first_minute::next_keeps_its_place_on_a_phone,
     finder::finder_agrees_with_chromium,
     cleanup::a_stopped_driver_leaves_no_profile,
     cleanup::a_reused_browser_has_nothing_of_its_earlier_test,
@@ -134,6 +135,7 @@ pub(crate) const TESTS: &[Test] = tests![
     decisions::an_election_by_hand_is_explained_on_a_phone,
     decisions::a_message_and_a_server_give_the_same_reason,
     decisions::the_guide_stays_within_reach,
+    decisions::a_repair_stays_within_reach,
     sidebar::the_actions_keep_their_places,
     sidebar::a_reload_says_what_was_recovered,
     sidebar::every_attack_can_be_seen [Firefox, WebKit],
@@ -223,6 +225,7 @@ pub(crate) const TESTS: &[Test] = tests![
     change::a_lesson_leads_to_the_change_of_its_rule,
     compare::compare_acts_on_both_sides_and_leaves_the_bank_unchanged [Mission, Firefox, WebKit],
     compare::a_comparison_is_a_link,
+    compare::settings_close_at_escape_and_at_a_press_elsewhere,
     compare::the_double_spend_is_told_in_five_steps,
     compare::a_lesson_shows_compare_and_the_race,
     learn::first_answers_are_handed_in_as_a_link,
