@@ -51,65 +51,65 @@ pub struct Decision {
     rules: Rules,
 }
 
-/// The subject of a decision, with its reason.
+/// The subject of a decision, with its reason. Only [`Self::Retries`] is a client's.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
-    /// It asks for votes in this term, or for pre-votes.
+    /// A request for votes in this term, or for pre-votes.
     Campaigns {
         term: Term,
         is_pre_vote: bool,
         cause: Campaign,
     },
-    /// It answers a request for its vote or pre-vote.
+    /// The reply to a request for a vote or a pre-vote.
     Votes {
         candidate: ServerId,
         request: RequestVote,
         is_granted: bool,
         checked: Checked,
     },
-    /// It has won an election. `win` is `None` if the trace has discarded the votes.
+    /// An election that is won. `win` is `None` if the trace has discarded the votes.
     Wins {
         term: Term,
         win: Option<ElectionWin>,
         lost_terms: Option<LostTerms>,
     },
-    /// It ends its leadership or its campaign in this term.
+    /// The end of a leadership or a campaign in this term.
     StepsDown {
         role: Role,
         term: Term,
         cause: StepDown,
     },
-    /// It sees this later term and keeps its role, because the rule to step down is off.
+    /// A role that is kept despite this later term, because the rule to step down is off.
     KeepsRole {
         role: Role,
         term: Term,
     },
 
-    /// A leader adds a block to its own log.
+    /// A block that a leader adds to its own log.
     Mines {
         block: Block,
         is_alone: bool,
     },
     Stores(Store),
-    /// It rejects an append of this term, whose blocks follow `previous` if that is the reason.
+    /// The rejection of an append of this term, whose blocks follow `previous` if that is the reason.
     Rejects {
         leader: ServerId,
         term: Term,
         previous: Position,
         checked: Checked,
     },
-    /// A block or a snapshot up to this index has failed its verification.
+    /// A block or a snapshot up to this index that has failed its verification.
     RefusesBlock {
         from: ServerId,
         index: Index,
         why: String,
     },
-    /// A leader has learned of a further copy of a block, and still does not commit it.
+    /// A block that its leader still does not commit, although it has learned of a further copy.
     Waits {
         block: Position,
         shortfall: Shortfall,
     },
-    /// A leader commits a block. `basis` is `None` if the trace has discarded the acknowledgements.
+    /// A leader's commit of a block. `basis` is `None` if the trace has discarded the acknowledgements.
     Commits {
         index: Index,
         basis: Option<(Term, Tally)>,
@@ -119,22 +119,22 @@ pub enum Kind {
         from: ServerId,
         index: Index,
     },
-    /// It starts with this term and this last block from its disk.
+    /// A start with this term and this last block from the disk.
     Recovers {
         term: Term,
         last: Index,
     },
     Stops(Outage),
 
-    /// It passes a request on to this leader.
+    /// A request that is forwarded to this leader.
     Forwards(RequestId, ServerId),
-    /// It keeps a request until it knows a leader.
+    /// A request that a server keeps until it knows a leader.
     Holds(RequestId),
-    /// It answers a balance check, or refuses a request.
+    /// The reply to a balance check, or the refusal of a request.
     Replies(Reply),
-    /// It recognizes a request that the bank has already executed.
+    /// The repeated reply to a request that the bank has already executed.
     Repeats(Reply),
-    /// A client sends a request again. `cause` is `None` if the trace has discarded its last attempt.
+    /// A request that its client sends again. `cause` is `None` if the trace has discarded its last attempt.
     Retries {
         id: RequestId,
         to: ServerId,
@@ -160,6 +160,17 @@ impl Decision {
             self.servers.sort();
         }
         is_equal
+    }
+
+    /// Whether it is a new campaign after one that nobody has answered. A server that is cut off makes
+    /// these for ever.
+    pub fn is_campaign_in_vain(&self) -> bool {
+        let Kind::Campaigns { cause: Campaign::Lost(_, Defeat::Unanswered(answered)), .. } =
+            &self.kind
+        else {
+            return false;
+        };
+        answered.counted.iter().all(|id| self.servers.contains(id))
     }
 
     /// Builds the decision on a vote request that arrived in this event.

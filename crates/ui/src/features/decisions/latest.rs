@@ -73,6 +73,13 @@ impl Latest {
 
     fn add(&mut self, event: &Event, happening: Happening) {
         match &happening {
+            // Only the newest is kept, so that they crowd out nothing else.
+            Happening::Decided(decision) if decision.is_campaign_in_vain() => {
+                self.entries.retain(|entry| {
+                    !matches!(&entry.happening, Happening::Decided(earlier)
+                        if earlier.is_campaign_in_vain() && earlier.servers == decision.servers)
+                })
+            }
             Happening::Decided(decision) => {
                 for (age, entry) in self.entries.iter_mut().rev().enumerate() {
                     let Happening::Decided(earlier) = &mut entry.happening else { continue };

@@ -17,22 +17,25 @@ pub(crate) enum Topic {
     Reply,
     Block,
     Stored,
+    VoteRefused,
     VoteRequest,
     Vote,
-    /// A refused vote, or a rejected append.
-    Refusal,
+    /// The reply to an append that was not accepted.
+    Rejection,
     Heartbeat,
 }
 
 impl Topic {
-    pub(crate) const ALL: [Self; 8] = [
+    /// The topics, in the order in which their labels get room.
+    pub(crate) const ALL: [Self; 9] = [
         Self::Request,
         Self::Reply,
         Self::Block,
         Self::Stored,
+        Self::VoteRefused,
         Self::VoteRequest,
         Self::Vote,
-        Self::Refusal,
+        Self::Rejection,
         Self::Heartbeat,
     ];
 
@@ -44,7 +47,8 @@ impl Topic {
             MessageKind::Stored(_) if !confirms_old_blocks(world, flight) => Self::Stored,
             MessageKind::VoteRequest => Self::VoteRequest,
             MessageKind::VoteGranted => Self::Vote,
-            MessageKind::VoteRefused | MessageKind::Rejection => Self::Refusal,
+            MessageKind::VoteRefused => Self::VoteRefused,
+            MessageKind::Rejection => Self::Rejection,
             _ if flight.packet.kind() == PacketKind::Heartbeat => Self::Heartbeat,
             _ => return None,
         })
@@ -128,7 +132,10 @@ pub(crate) fn text(flight: &Flight) -> String {
 /// Returns the label of a refusal with its reason, if the trace shows that.
 pub(crate) fn refusal(simulation: &Simulation, message: MessageId) -> Option<String> {
     let world = simulation.world();
-    Topic::of(world, world.flight(message)?).filter(|topic| *topic == Topic::Refusal)?;
+    let topic = Topic::of(world, world.flight(message)?)?;
+    if !matches!(topic, Topic::VoteRefused | Topic::Rejection) {
+        return None;
+    }
     Decisions::new(world, simulation.trace()).behind(message)?.refusal()
 }
 

@@ -5,6 +5,7 @@ use super::tab::{Tab, signed};
 use crate::features::decisions::{Current, DecisionList};
 use crate::model::command::{Command, Travel};
 use crate::model::pointer::Target;
+use crate::model::queries::labels;
 use crate::model::shortcuts::Stride;
 use raftbank_bank::base::{Rule, ServerId};
 use raftbank_sim::sim::Config;
@@ -99,6 +100,10 @@ fn a_stale_candidate_is_refused_for_its_log() {
          As leader, S3 could erase committed payments."
     );
     assert!(matches!(tab.controller.page().pointed, Some(Target::Copy(id, _)) if id == server(3)));
+    let bank = tab.controller.simulation();
+    let labelled = labels::choose(bank.world(), &[]).into_iter();
+    let mut reasons = labelled.filter_map(|message| labels::refusal(bank, message));
+    assert_eq!(reasons.next().as_deref(), Some("No: your log is shorter"));
     let code = Command::Change(Some("change&handler=on_request_vote".into()));
     assert_eq!(refusal.reading.links, [("In the code", code)]);
 }
@@ -178,4 +183,19 @@ fn a_screen_reader_hears_a_decision_only_after_a_step() {
     tab.press("Crash the leader");
     let timeout = step_to(&mut tab, "times out");
     assert_eq!(*tab.controller.screen.announcement, said(&timeout));
+}
+
+#[test]
+fn a_server_that_is_cut_off_does_not_fill_the_list() {
+    let mut tab = paid(signed(5), 7);
+    tab.send(act("isolate S3"));
+    tab.wait(100);
+    let term = tab.world().server(server(3)).unwrap().raft().term();
+    assert!(term.0 > 5, "{term}");
+    let lines = Vec::from_iter(decisions(&tab).lines.into_iter().map(|line| line.text));
+    assert_eq!(lines[0], format!("S3 timed out again, and asked for votes in term {term}."));
+    assert!(
+        lines[1].starts_with("S3 timed out, and") && lines[2].starts_with("You cut"),
+        "{lines:?}"
+    );
 }
