@@ -143,15 +143,20 @@ impl Narrator {
         if let Some(receipt) = &self.receipt {
             return Narration::Receipt(receipt.clone());
         }
+        if let Some(refusal) = banner::refused(&input.banners) {
+            return Narration::Notice(refusal);
+        }
         // An alarm waits only for the words that the sender has given the run.
         let has_words = |run: &ImportedRun| run.name.is_some() || run.caption.is_some();
-        let is_introduced = input.kind.description().is_some_and(has_words);
-        banner::refused(&input.banners)
-            .or_else(|| (is_introduced && self.banner(input).is_none()).then(|| cover(input))?)
-            .map(Narration::Notice)
-            .or_else(|| self.alarm(input))
+        let notice = match (self.banner(input), cover(input)) {
+            (None, Some(cover)) if input.kind.description().is_some_and(has_words) => {
+                return Narration::Notice(cover);
+            }
+            (banner, cover) => banner.or(cover),
+        };
+        self.alarm(input)
             .or_else(|| lesson_page(input).map(Narration::Lesson))
-            .or_else(|| self.banner(input).or_else(|| cover(input)).map(Narration::Notice))
+            .or_else(|| notice.map(Narration::Notice))
             .unwrap_or_else(|| {
                 Narration::Bank(BankState::of(
                     input,

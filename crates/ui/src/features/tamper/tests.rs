@@ -190,6 +190,35 @@ fn a_written_edit_is_refused_and_repaired() {
 }
 
 #[test]
+fn a_forgery_that_is_opened_again_is_compared_with_the_banks_block() {
+    let mut bank = bank_with("servers=3 on=signatures");
+    let mut first = edit(&bank, 2, 2, "50");
+    mine(&bank, &mut first, 1);
+    write(&mut bank, &mut first);
+    act(&mut bank, "restart S2");
+    let mut reopened = Tampering::begin(bank.shown().world(), first.server, Index(2)).unwrap();
+    let again = [text(&bank, &mut reopened), text(&bank, &mut edit(&bank, 2, 2, "5"))];
+    expect![[r#"
+        You mined block 2 again. Four defences catch the change.
+          Proof of work: Passed. The hash `00083f` starts with `000`.
+          Parent hash: Catches. Block 3’s parent is still `000efe`.
+          Alice’s signature: Catches. Alice signed 5, not 50.
+          The leader’s signature: Catches. It signed the hash `000efe`, not `00083f`.
+          The other servers’ copies: Catches. S1 and S3 still have 5.
+          Mining block 3 again takes about 4,000 hashes.
+          If you write this to disk, S2 will refuse to start: the leader never signed your block 2.
+          [Mine again]  [Write to disk]  [Undo]  [Mine both blocks again]
+        Change the amount in block 2, and see which defences catch it.
+          Proof of work: Untested. The hash `000efe` starts with `000`.
+          Parent hash: Untested. Each block names the hash of the one before it.
+          Alice’s signature: Untested. Alice signed 5.
+          The leader’s signature: Untested. It signed the hash `000efe`.
+          The other servers’ copies: Untested. S1 and S3 have 5.
+    "#]]
+    .assert_eq(&again.concat());
+}
+
+#[test]
 fn a_repair_that_needs_an_election_lets_the_clock_run() {
     let mut bank = bank_with("servers=3 on=signatures");
     let mut edit = edit(&bank, 1, 2, "50");

@@ -150,6 +150,27 @@ fn a_block_that_reached_a_majority_before_a_retry_is_listed_before_it() {
 }
 
 #[test]
+fn a_block_outlives_the_leader_that_has_sent_it() {
+    let crashed = format!("{PAY}; run until S2 mined 2; run 2ms; crash S2");
+    expect![[r#"
+        Alice pays Bob 10: pending
+          Done: Sent to S2
+          Stalled: Mined into block 2  only on S2
+          Current: Block 2 is on its way
+          Later: Replicated to a majority
+          Later: Committed
+          Later: Reply delivered to Alice
+        Alice pays Bob 10: pending
+          Done: Sent to S2
+          Stalled: Mined into block 2  on 5 servers
+          Done: Replicated to 3 of 5 servers
+          Current: Waiting for a leader to commit it
+          Later: Reply delivered to Alice
+    "#]]
+    .assert_eq(&tracked(&[crashed.clone(), format!("{crashed}; run 100ms")]));
+}
+
+#[test]
 fn a_past_payment_counts_the_voters_of_its_time() {
     let bank = play(
         "cluster servers=6 spares=1 leader=S2; members S1-S2-S3-S4-S5 learners S6; run 1s; \

@@ -43,6 +43,25 @@ fn charts_show_load_and_then_a_partition() {
 }
 
 #[test]
+fn the_median_of_one_payment_is_its_latency() {
+    let mut bank = bank();
+    advance(&mut bank, 1000);
+    act(&mut bank, "partition S1 | S2 | S3");
+    act(&mut bank, "Alice: transfer Bob 10");
+    advance(&mut bank, 4000);
+    act(&mut bank, "heal");
+    advance(&mut bank, 10_000);
+    let alice = bank.shown().world().clients().next().unwrap();
+    let request = alice.requests()[0];
+    let Status::Done { at, .. } = request.status else { panic!("{request:?}") };
+    let latency = &charts(&bank, &UiState::default()).charts[0];
+    assert_eq!(
+        latency.words_at(at),
+        format!("{} ms", at.since(request.submitted_at).as_ms().round())
+    );
+}
+
+#[test]
 fn the_number_of_points_is_bounded_at_any_zoom() {
     let mut bank = bank();
     advance(&mut bank, 200_000);

@@ -4,6 +4,7 @@ use super::browser::act;
 use super::guide::first_visit;
 use super::tab::{Tab, signed};
 use crate::features::attacks::{Ending, Finding, SEQUENCE};
+use crate::features::clients::Account;
 use crate::model::command::Command;
 use crate::model::selection::Selection;
 use crate::model::standing::running;
@@ -231,4 +232,26 @@ fn a_proof_and_an_inspector_give_way_to_a_payment() {
     assert!(tab.view().has_tracker);
     tab.press("Show the proved lie");
     assert!(tab.view().sidebar.contains("A lie is proved"));
+}
+
+#[test]
+fn a_card_keeps_its_last_reply_across_reloads() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.settle();
+    for request in ["Alice: transfer Bob 10", "Bob: balance", "Carol: transfer Bob 150"] {
+        tab.send(act(request));
+        tab.settle();
+    }
+    let cards = |tab: &Tab| {
+        let told = &tab.controller.screen.state.emphasis.told;
+        Vec::from_iter(tab.world().clients().map(|client| {
+            Account::of(tab.controller.simulation(), client.id()).lines(None, told)[0].to_string()
+        }))
+    };
+    let before = cards(&tab);
+    for _ in 0..2 {
+        tab.reload();
+        tab.settle();
+        assert_eq!(cards(&tab), before);
+    }
 }

@@ -3,6 +3,8 @@
 mod server_menu;
 
 use super::browser::{Browser, open};
+use crate::features::narrator::Narration;
+use crate::features::sidebar::imported_run::Origin;
 use crate::features::workspace::ViewModel;
 use crate::model::command::{Command, LessonCommand};
 use crate::model::selection::{Panel, Selection};
@@ -136,4 +138,25 @@ fn a_lesson_on_raft_alone_has_its_layout_on_the_page_and_on_a_projector() {
             }
         }
     }
+}
+
+#[test]
+fn the_senders_words_come_before_the_alarm_of_a_shared_failure() {
+    let failure = crate::testing::play_to_end(
+        "cluster leader=S2 off=exactly-once\nrun until quiet\nAlice: transfer Bob 10 via S2\n\
+         cut S2 -> Alice\nrun until Bob 120",
+    );
+    let mut tab = super::tab::Tab::open(super::tab::signed(3), 7);
+    let mut run = failure.to_run();
+    tab.import(&run.to_json(), Origin::Link);
+    assert!(matches!(*tab.controller.page().narration, Narration::Alarm(_)));
+
+    run.name = Some("Paid twice".to_owned());
+    run.initial_view.caption = Some("Watch Bob’s balance".to_owned());
+    tab.import(&run.to_json(), Origin::Link);
+    let sidebar = tab.view().sidebar;
+    assert!(sidebar.contains("Paid twice") && sidebar.contains("Watch Bob’s balance"), "{sidebar}");
+    tab.press("Watch");
+    tab.wait(200);
+    assert!(matches!(*tab.controller.page().narration, Narration::Alarm(_)));
 }
