@@ -222,7 +222,7 @@ fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) 
     }
 
     let events = std::iter::once(arrival).chain(context.caused_by(arrival));
-    handling.decisions.extend(events.filter_map(|event| decision::derive(context, event)));
+    handling.decisions.extend(events.filter_map(|event| decision::at(context, event)));
 
     // Only a Raft message is checked. Its reply is the best evidence, if there is one.
     let (Endpoint::Server(sender), Endpoint::Server(id), Some(message)) =
@@ -248,7 +248,7 @@ fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) 
                 && event.cause != Some(arrival.id)
         };
         let sent = context.trace.after(arrival.id).find(is_late_reply);
-        handling.decisions.extend(sent.and_then(|sent| decision::derive(context, sent)));
+        handling.decisions.extend(sent.and_then(|sent| decision::at(context, sent)));
     }
     Handling { checked, response, ..handling }
 }

@@ -87,6 +87,9 @@ impl PastState {
                 }
                 _ => {}
             }
+            if past.role.is_some() && past.log.is_some() && vote_known {
+                break;
+            }
         }
         past.fill_from_present(context, server, at);
         past

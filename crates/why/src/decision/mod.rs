@@ -249,8 +249,13 @@ fn may_be_decision(trace: &Trace, event: &Event) -> bool {
     }
 }
 
-/// Derives the decision that an event is, if any.
-pub(crate) fn derive(context: &ExplainContext<'_>, event: &Event) -> Option<Decision> {
+/// Like [`Decisions::at`], for a caller that has a context.
+pub(crate) fn at(context: &ExplainContext<'_>, event: &Event) -> Option<Decision> {
+    if may_be_decision(context.trace, event) { derive(context, event) } else { None }
+}
+
+/// Derives the decision of an event that [may be one](may_be_decision).
+fn derive(context: &ExplainContext<'_>, event: &Event) -> Option<Decision> {
     let server = decider(event);
     // `request` is the arrival that the decision answers, if equal ones can share its round.
     let (kind, request) = match (&event.kind, server) {

@@ -12,9 +12,6 @@ use raftbank_raft::{AppendOutcome, Message, Position};
 use raftbank_sim::trace::{Event, EventId, EventKind, Trace};
 use raftbank_view::Tally;
 
-/// The number of events within which the reply to the previous heartbeat is looked for.
-const HEARTBEAT_EVENTS: u64 = 128;
-
 /// The blocks that a follower accepts from a leader.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Store {
@@ -61,14 +58,26 @@ impl Acknowledgement {
     }
 }
 
-/// Whether an event is the arrival of an acknowledgement that does not just repeat the last one.
+/// Whether an event is the first acknowledgement of a block by its follower, and no server knows that
+/// the block is committed. Most are replies to heartbeats, for which the search ends at the last one.
 pub(super) fn is_new_acknowledgement(trace: &Trace, event: &Event) -> bool {
-    Acknowledgement::arriving(event).is_some_and(|new| {
-        let recent = (event.id.0.saturating_sub(HEARTBEAT_EVENTS)..event.id.0).rev();
-        let mut earlier =
-            recent.filter_map(|id| Acknowledgement::arriving(trace.get(EventId(id))?));
-        new.index > Index::ZERO && !earlier.any(|old| old.covers(new))
-    })
+    let Some(new) = Acknowledgement::arriving(event).filter(|new| new.index > Index::ZERO) else {
+        return false;
+    };
+    let mut earlier = (1..event.id.0).rev().map_while(|id| trace.get(EventId(id)));
+    let is_new = earlier.find_map(|earlier| match &earlier.kind {
+        EventKind::Server(_, Fact::Committed(commit)) if *commit >= new.index => Some(false),
+        EventKind::Server(_, Fact::Applied { block, .. }) if block.height() >= new.index => {
+            Some(false)
+        }
+        // The leader has had the block since here.
+        EventKind::Server(server, Fact::Appended(block)) if *server == new.leader => {
+            (block.height() == new.index).then_some(true)
+        }
+        EventKind::Server(server, Fact::Recovered { .. }) if *server == new.leader => Some(true),
+        _ => Acknowledgement::arriving(earlier)?.covers(new).then_some(false),
+    });
+    is_new == Some(true)
 }
 
 /// Derives what a follower has accepted, if `appended` is the last block of an append's `arrival`.
@@ -96,7 +105,8 @@ pub(super) fn store(
     Some(Store { leader, first, last, replaced })
 }
 
-/// Derives why a leader does not commit the block whose acknowledgement arrives in an event.
+/// Derives why a leader does not commit the block whose [new](is_new_acknowledgement) acknowledgement
+/// arrives in an event.
 pub(super) fn wait(
     context: &ExplainContext<'_>,
     leader: ServerId,
@@ -108,8 +118,7 @@ pub(super) fn wait(
         return None;
     }
     let copies = Copies::before(context, leader, new.index, arrival.id)?;
-    let is_news = copies.leader_term == new.term && !copies.holders.contains(&new.follower);
-    if copies.is_committed || !is_news {
+    if copies.leader_term != new.term {
         return None;
     }
     let members = past::members(context, leader, arrival.id)?;
@@ -159,8 +168,6 @@ struct Copies {
     block_term: Term,
     /// The leader, and the followers that have acknowledged the block in the leader's term.
     holders: Set<ServerId>,
-    /// Whether some server knows that the block is committed.
-    is_committed: bool,
 }
 
 impl Copies {
@@ -173,21 +180,12 @@ impl Copies {
         until: EventId,
     ) -> Option<Self> {
         let mut acknowledgements = Vec::new();
-        let (mut leader_term, mut is_committed) = (None, false);
+        let mut leader_term = None;
         for event in context.before(until) {
             let counts = |found: &Acknowledgement| found.leader == leader && found.index >= index;
             acknowledgements.extend(Acknowledgement::arriving(event).filter(counts));
-            let EventKind::Server(server, fact) = &event.kind else { continue };
+            let Some(fact) = reported(event, leader) else { continue };
             let block = match fact {
-                Fact::Committed(commit) => {
-                    is_committed |= *commit >= index;
-                    continue;
-                }
-                Fact::Applied { block, .. } => {
-                    is_committed |= block.height() >= index;
-                    continue;
-                }
-                _ if *server != leader => continue,
                 Fact::BecameLeader(term) => {
                     leader_term.get_or_insert(*term);
                     continue;
@@ -206,7 +204,7 @@ impl Copies {
             let leader_term = leader_term.unwrap_or(block.term());
             let current = acknowledgements.iter().filter(|found| found.term == leader_term);
             let holders = current.map(|found| found.follower).chain([leader]).collect();
-            return Some(Self { leader_term, block_term: block.term(), holders, is_committed });
+            return Some(Self { leader_term, block_term: block.term(), holders });
         }
         None
     }
