@@ -18,8 +18,8 @@ pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 /// The page's target.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// The trunk with which the tests check `trunk serve` and `trunk build`. conda-forge has it prebuilt.
-const TRUNK: &str = "0.21.14";
+/// The trunk with which the tests check `trunk serve` and `trunk build`.
+const TRUNK: &str = "0.22.1";
 
 /// A geckodriver version that supports current Firefox releases.
 const GECKODRIVER: &str = "0.37.1";
