@@ -170,7 +170,8 @@ enum Source {
 }
 
 fn trunk() -> Tool {
-    Tool { duration: "about 4 minutes", ..Tool::new(&["trunk"], TRUNK) }
+    // Trunk does not compile without one of its TLS libraries.
+    Tool { features: "rustls", duration: "about 4 minutes", ..Tool::new(&["trunk"], TRUNK) }
 }
 
 fn geckodriver() -> Tool {
