@@ -287,7 +287,8 @@ fn checks_and_replies_are_those_of_the_engine() {
     let every_outcome = vec![
         "Accepted",
         "StaleTerm",
-        "LeaderIsAlive",
+        "Leads",
+        "HearsLeader",
         "AlreadyVoted",
         "LogIsNewer",
         "LogMismatch",
