@@ -19,7 +19,6 @@ use crate::text::time::format_seconds;
 use latest::{Entry, Happening};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::EventId;
-use raftbank_text::sentence;
 use raftbank_why::decision::{Kind, Tense};
 
 /// The view model of the decisions.
@@ -79,10 +78,10 @@ impl DecisionList {
         let current = match (in_headline, focus) {
             (Some(entry), _) => Some(explain(entry, simulation)),
             (_, Some(Focus::NoDecision)) => Some(no_decision(simulation)),
-            (_, Some(Focus::Event(event))) => simulation.trace().get(event).map(|event| {
-                let (who, what) = event_text::describe(event);
-                plain(&sentence(&format!("{who} {what}")), "That event needs no decision.")
-            }),
+            (_, Some(Focus::Event(event))) => simulation
+                .trace()
+                .get(event)
+                .map(|event| plain(&event_text::sentence(event), "That event needs no decision.")),
             _ => None,
         };
         let others = newest_first()

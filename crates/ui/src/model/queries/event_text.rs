@@ -5,6 +5,16 @@ use crate::model::queries::messages::{drop_reason, name, with_article};
 use raftbank_sim::trace::{Envelope, Event, EventKind};
 use std::fmt::Display;
 
+/// Words an event as one sentence: `S4’s vote request to S2 was lost: S2 is down.`
+pub(crate) fn sentence(event: &Event) -> String {
+    let (who, what) = describe(event);
+    let is_owner = matches!(
+        event.kind,
+        EventKind::Duplicated(_) | EventKind::Dropped(..) | EventKind::Timer(_)
+    );
+    raftbank_text::sentence(&format!("{who}{} {what}", if is_owner { "’s" } else { "" }))
+}
+
 /// Returns an event's actor and description, such as `S1` and `leads term 1`. The words are the
 /// trace's, except that an action is described and a message is named, without all its fields.
 pub(crate) fn describe(event: &Event) -> (String, String) {

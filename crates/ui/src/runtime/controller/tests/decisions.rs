@@ -199,3 +199,16 @@ fn a_server_that_is_cut_off_does_not_fill_the_list() {
         "{lines:?}"
     );
 }
+
+#[test]
+fn a_timer_and_a_lost_message_are_told_in_whole_sentences() {
+    let mut tab = paid(signed(3), 7);
+    tab.send(act("crash S3"));
+    let headlines = Vec::from_iter((0..20).map(|_| {
+        tab.send(Command::Step(Stride::Event));
+        current(&tab).explanation.headline
+    }));
+    for sentence in ["S1’s timer fired.", "S1’s heartbeat to S3 was lost: S3 is down."] {
+        assert!(headlines.contains(&sentence.to_owned()), "{headlines:#?}");
+    }
+}
