@@ -89,9 +89,7 @@ impl<'a> ExplainContext<'a> {
 
     /// Iterates over the events before `id`, newest first.
     pub(crate) fn before(&self, id: EventId) -> impl Iterator<Item = &'a Event> + use<'a> {
-        let trace = self.trace;
-        let first = trace.forgotten() + 1;
-        (first..id.0.min(trace.last_id().0 + 1)).rev().filter_map(move |id| trace.get(EventId(id)))
+        self.trace.back_from(id)
     }
 
     /// Iterates over the events that an arrival caused immediately.

@@ -55,6 +55,12 @@ impl Trace {
         self.events.iter().skip(usize::try_from(skipped).unwrap_or(usize::MAX))
     }
 
+    /// Returns the retained events before the one with this id, newest first.
+    pub fn back_from(&self, id: EventId) -> impl Iterator<Item = &Event> {
+        let earlier = id.0.saturating_sub(self.forgotten + 1);
+        self.events.iter().take(usize::try_from(earlier).unwrap_or(usize::MAX)).rev()
+    }
+
     /// Returns the retained events at this time or later, oldest first.
     pub fn since(&self, time: Time) -> impl DoubleEndedIterator<Item = &Event> + Clone {
         let first = self.events.partition_point(|event| event.at < time);

@@ -64,8 +64,7 @@ pub(super) fn is_new_acknowledgement(trace: &Trace, event: &Event) -> bool {
     let Some(new) = Acknowledgement::arriving(event).filter(|new| new.index > Index::ZERO) else {
         return false;
     };
-    let mut earlier = (1..event.id.0).rev().map_while(|id| trace.get(EventId(id)));
-    let is_new = earlier.find_map(|earlier| match &earlier.kind {
+    let is_new = trace.back_from(event.id).find_map(|earlier| match &earlier.kind {
         EventKind::Server(_, Fact::Committed(commit)) if *commit >= new.index => Some(false),
         EventKind::Server(_, Fact::Applied { block, .. }) if block.height() >= new.index => {
             Some(false)

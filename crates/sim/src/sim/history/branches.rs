@@ -214,9 +214,14 @@ impl Branches {
         self.viewed().shown()
     }
 
+    /// Whether the live branch is being viewed, at any of its moments.
+    pub fn is_viewing_live(&self) -> bool {
+        self.viewed == self.live
+    }
+
     /// Whether the end of the live branch is being viewed, so that actions are saved.
     pub fn is_live_now(&self) -> bool {
-        self.viewed == self.live && !self.viewed().looks_back()
+        self.is_viewing_live() && !self.viewed().looks_back()
     }
 
     /// Executes an action at the moment being viewed. In the past, that creates and views a new

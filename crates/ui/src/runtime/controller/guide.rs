@@ -49,7 +49,7 @@ impl Controller {
             self.session.run.attacks.guide = Some(Guide::opening());
         }
         let run = &mut self.session.run;
-        let is_on_other_branch = run.branches.viewed().id() != run.branches.live().id();
+        let is_on_other_branch = !run.branches.is_viewing_live();
         let has_plan = run.attacks.plan.is_some();
         run.attacks.guide.take_if(|guide| is_on_other_branch || (guide.is_in_step() && !has_plan));
         if self.branches().is_live_now()

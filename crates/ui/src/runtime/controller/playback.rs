@@ -53,7 +53,7 @@ impl Controller {
     pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64) -> bool {
         // A scheduled pause applies only to the live branch, and only once.
         let from = self.simulation().world().now();
-        let is_live = self.branches().viewed().id() == self.branches().live().id();
+        let is_live = self.branches().is_viewing_live();
         let pause = self.session.run.pauses_at.filter(|at| is_live && from < *at);
         let until = pause.unwrap_or(Time(u64::MAX));
 

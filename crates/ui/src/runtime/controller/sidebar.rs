@@ -161,9 +161,7 @@ impl Controller {
     }
 
     fn bank_list(&self) -> BankList {
-        let branches = self.branches();
-        let shows_own =
-            self.session.run.kind.is_own() && branches.viewed().id() == branches.live().id();
+        let shows_own = self.session.run.kind.is_own() && self.branches().is_viewing_live();
         let list =
             BankList::of(self.session.listing(), shows_own, self.platform.unix_seconds() * 1000);
         let list = BankList { can_change: self.session.can_save(), ..list };

@@ -100,8 +100,7 @@ impl Tab {
                 world.leader().is_none() || world.clients().any(|client| client.unanswered() > 0);
             let plays_step = run.kind.lesson().is_some_and(|player| player.stop().is_some());
             // On another branch, a plan waits for the visitor to return.
-            let is_live = run.branches.viewed().id() == run.branches.live().id();
-            let has_plan = is_live && run.attacks.is_preparing();
+            let has_plan = run.branches.is_viewing_live() && run.attacks.is_preparing();
             let is_busy = has_plan || plays_step || (can_commit && is_awaited);
             if !is_busy || !self.controller.needs_frame() {
                 return;
