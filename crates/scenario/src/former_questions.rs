@@ -35,6 +35,7 @@ const EDITS: &[(&str, &str, Edit)] = &[
     ("f8e4dd43", "322bd5c3", Swapped),  // what_nobody_can_prove
     ("8c770447", "70090e16", Swapped),  // read_confirmation
     ("956c70a2", "67a50409", Swapped),  // check_quorum
+    ("f9f3c953", "50a5f862", Reworded), // old_blocks_do_not_count
 ];
 
 /// Rewrites answers, and the fingerprint of their questions, for today's text of the course.

@@ -66,6 +66,9 @@ pub const LIBRARY: &[Entry] = lessons! {
         "repairing_a_chain": "Repairing a chain",
             "The leader's chain wins: it finds the last block that a follower shares, and replaces what conflicts.",
             "log matching conflict overwrite truncate AppendEntries nextIndex matchIndex prevLogIndex prevLogTerm";
+        "logs_that_differ": "Figure 7: logs that differ",
+            "A follower may lack blocks, have extra ones, or both. The leader makes all logs like its own.",
+            "figure 7 5.3 5.4.1 fast backup roll-back rollback nextIndex";
         "paid_twice": "Paid twice?",
             "A retry carries the same serial number, so it moves the money once.",
             "double payment retry duplicate idempotent exactly once serial number dissertation";
