@@ -7,15 +7,21 @@ mod questions;
 use raftbank::base::Revision;
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank::scenario::{
-    PreparedLesson, Scenario, Statement, play_exactly, prepare_lesson_exactly,
+    PreparedLesson, Scenario, Statement, View, play_exactly, prepare_lesson_exactly, prose,
 };
 use raftbank::sim::run::link;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The word limits for a sentence, and for a caption, which must be legible on a projector.
+/// The word limit for a sentence.
 const SENTENCE_WORDS: usize = 20;
-const CAPTION_WORDS: usize = 9;
+
+/// The characters that fit into a projector's one line of a statement, and its two lines of a reason.
+const STATEMENT_LETTERS: usize = 60;
+const REASON_LETTERS: usize = 170;
+
+/// The characters of the marked words, which do not wrap.
+const MARK_LETTERS: usize = 22;
 
 /// The space reserved for the page's own address in a link.
 const ADDRESS_LENGTH: usize = 200;
@@ -70,15 +76,14 @@ fn every_lesson_is_true_and_complete() {
         if is_challenge {
             return Ok(());
         }
-        if !(2..=8).contains(&lesson.step_count()) {
+        if !(2..=10).contains(&lesson.step_count()) {
             return Err(format!("it has {} steps", lesson.step_count()));
         }
         for step in lesson.steps().map(|shown| shown.step) {
             let question = step.question.as_ref();
             let mut answers = question.into_iter().flat_map(|question| &question.answers);
-            // In the tour, the visitor may act on any server, so none is dimmed.
-            if (step.spotlight.is_empty() && entry.name != "tour") || step.caption.is_none() {
-                return Err(format!("'{}' lacks 'spotlight' or 'caption'", step.sentence));
+            if step.reason.is_none() || step.pointer.is_none() {
+                return Err(format!("'{}' lacks 'because' or 'point'", step.sentence));
             }
             if let Some(answer) = answers.find(|answer| answer.because.is_none()) {
                 return Err(format!("'{}' lacks its 'because'", answer.text));
@@ -93,31 +98,48 @@ fn every_lesson_is_true_and_complete() {
 }
 
 #[test]
-fn sentences_and_captions_stay_within_their_word_limits() {
+fn sentences_stay_within_their_word_limit() {
     check_each(|entry, scenario| {
-        let mut texts = vec![(entry.summary, SENTENCE_WORDS)];
+        let mut texts = vec![entry.summary];
         for (_, statement) in scenario.statements() {
             match statement {
-                // A step of the tour has an instruction beside its idea.
-                Statement::Step(words) if entry.name == "tour" => {
-                    texts.extend(words.split_inclusive('.').map(|part| (part, SENTENCE_WORDS)));
-                }
-                // Text shown in large type above the diagram is limited as a whole.
-                Statement::Step(words) | Statement::Know(words) => {
-                    texts.push((words, SENTENCE_WORDS));
-                }
-                Statement::Goal(goal) => texts.push((&goal.sentence, SENTENCE_WORDS)),
-                Statement::Caption(words) => texts.push((words, CAPTION_WORDS)),
+                // Text shown in large type is limited as a whole.
+                Statement::Step(words) | Statement::Know(words) => texts.push(words),
+                Statement::Goal(goal) => texts.push(&goal.sentence),
                 Statement::Because(words) | Statement::Hint(words) | Statement::Success(words) => {
-                    texts.extend(
-                        words.split_inclusive(['.', '?', '!']).map(|part| (part, SENTENCE_WORDS)),
-                    );
+                    texts.extend(words.split_inclusive(['.', '?', '!']));
                 }
                 _ => {}
             }
         }
-        let long = texts.iter().find(|(words, most)| words.split_whitespace().count() > *most);
-        long.map_or(Ok(()), |(words, most)| Err(format!("more than {most} words: {words}")))
+        let long = texts.iter().find(|words| words.split_whitespace().count() > SENTENCE_WORDS);
+        long.map_or(Ok(()), |words| Err(format!("more than {SENTENCE_WORDS} words: {words}")))
+    });
+}
+
+#[test]
+fn every_step_fits_a_slide() {
+    check_each(|entry, scenario| {
+        let mut texts = scenario.statements().filter_map(|(_, statement)| match statement {
+            Statement::Step(text) if entry.chapter != Chapter::Challenges => {
+                Some((text, STATEMENT_LETTERS))
+            }
+            Statement::Because(text) => Some((text, REASON_LETTERS)),
+            Statement::Point(pointer) => Some((&pointer.words, MARK_LETTERS)),
+            _ => None,
+        });
+        let long = texts.find(|(text, most)| prose::plain(text).chars().count() > *most);
+        long.map_or(Ok(()), |(text, most)| Err(format!("more than {most} characters: {text}")))
+    });
+}
+
+/// A step without a view has the diagram, which the logs would replace.
+#[test]
+fn a_lesson_about_logs_has_them_in_every_step() {
+    check_each(|_, scenario| {
+        let views: Vec<_> = prepared(scenario)?.steps().map(|shown| shown.step.view).collect();
+        let jumps = views.contains(&Some(View::Ledger)) && views.contains(&None);
+        (!jumps).then_some(()).ok_or_else(|| "only some steps have 'show ledger'".to_owned())
     });
 }
 

@@ -60,6 +60,8 @@ pub(super) const BY_ANY_WORD: &Table = &[
     ("title", "'title \"A crash\"'"),
     ("seek", "'seek seed 1-500 where S1 leads within 2s'"),
     ("spotlight highlight", "'spotlight S1 Alice'"),
+    ("point mark ring", "'point \"block 2\" at S1 block 2'"),
+    ("label", "'label S2 \"(a)\"'"),
     ("caption", "'caption \"S1 leads.\"'"),
     ("show", "'show ledger' or 'show chain'"),
     ("because", "'because \"S1 has a majority.\"'"),

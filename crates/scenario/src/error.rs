@@ -66,6 +66,8 @@ pub(super) enum PlayError {
     SeveralRightAnswers { answers: String, actual: String },
     #[error("the run makes '{right}' right, not the intended '{intended}'{actual}")]
     NotAsIntended { intended: String, right: String, actual: String },
+    #[error("neither the step's sentence nor its reason has the whole words '{0}'")]
+    MissingWords(String),
     #[error("a question has one intended answer, and line {first} has it already")]
     SecondMark { first: usize },
     #[error("'{0}' already holds before any action")]

@@ -12,8 +12,8 @@ use super::goal::{Attempt, Goal, Outcome};
 use super::other_side::OtherSide;
 use super::playback::{Answer, Challenge, Moment, Question, Step};
 use super::view::View;
-use super::{Past, Playback, Scenario, ScenarioError};
-use raftbank_bank::base::Endpoint;
+use super::{Past, Playback, Pointer, Scenario, ScenarioError};
+use raftbank_bank::base::{Endpoint, Index, Map, ServerId};
 use raftbank_sim::sim::Simulation;
 
 /// The title of a scenario that has neither a `title` nor a first comment.
@@ -26,6 +26,11 @@ pub(super) struct LessonBuilder {
     steps: Vec<Step>,
     /// The question of the current step.
     asked: Option<OpenQuestion>,
+    /// The pointer of the current step, with its line. Its words may be in a reason below it.
+    pointer: Option<(usize, Pointer)>,
+    labels: Map<ServerId, String>,
+    /// The last index of the longest log at the start or the end of any step.
+    longest_log: Index,
     stage: Stage,
     /// The line of an intended answer that the run has failed to make the only right one.
     pub(super) missed_mark: Option<usize>,
@@ -108,16 +113,12 @@ impl LessonBuilder {
     pub(super) fn step(&mut self, sentence: &str, simulation: &Simulation) {
         let now = Moment::of(simulation);
         self.stage = Stage::Open(false);
-        self.steps.push(Step {
-            sentence: sentence.to_owned(),
-            caption: None,
-            view: None,
-            spotlight: Vec::new(),
-            question: None,
-            from: now,
-            stop: now,
-            to: now,
-        });
+        self.note_logs(simulation);
+        self.steps.push(Step::new(sentence, now, now));
+    }
+
+    fn note_logs(&mut self, simulation: &Simulation) {
+        self.longest_log = self.longest_log.max(simulation.world().view().last_index());
     }
 
     /// Returns the view of the current step, until the next step or the conclusion.
@@ -135,6 +136,14 @@ impl LessonBuilder {
 
     pub(super) fn caption(&mut self, caption: &str) {
         self.current().caption = Some(caption.to_owned());
+    }
+
+    pub(super) fn point(&mut self, line: usize, pointer: &Pointer) {
+        self.pointer = Some((line, pointer.clone()));
+    }
+
+    pub(super) fn label(&mut self, server: ServerId, label: &str) {
+        self.labels.insert(server, label.to_owned());
     }
 
     fn current(&mut self) -> &mut Step {
@@ -161,9 +170,13 @@ impl LessonBuilder {
         self.answers().push((answer, condition.clone()));
     }
 
+    /// Gives the last answer its reason, or the step if it has no question yet.
     pub(super) fn because(&mut self, reason: &str) {
-        let (answer, _) = self.answers().last_mut().expect("'because' follows an answer");
-        answer.because = Some(reason.to_owned());
+        let reason = Some(reason.to_owned());
+        match self.asked.as_mut().and_then(|asked| asked.answers.last_mut()) {
+            Some((answer, _)) => answer.because = reason,
+            None => self.current().reason = reason,
+        }
     }
 
     fn answers(&mut self) -> &mut Vec<(Answer, Condition)> {
@@ -218,6 +231,8 @@ impl LessonBuilder {
         let line = self.asked.as_ref().map_or(1, |asked| asked.line);
         self.end(state).map_err(|error| error.at(line))?;
         let Stage::Ended(ending) = std::mem::take(&mut self.stage) else { return Ok(()) };
+        self.note_logs(state.simulation);
+        self.attach_pointer()?;
         let asked = self.asked.take();
         let step = self.current();
         step.stop = ending.at;
@@ -236,6 +251,17 @@ impl LessonBuilder {
             return Err(PlayError::NotAsIntended { intended, right, actual }.at(line));
         }
         self.current().question = Some(Question { text, answers, right });
+        Ok(())
+    }
+
+    /// Gives the current step its pointer. Fails, with that line, if the step lacks the words.
+    fn attach_pointer(&mut self) -> Result<(), ScenarioError> {
+        let Some((line, pointer)) = self.pointer.take() else { return Ok(()) };
+        let step = self.current();
+        if !step.reason.iter().chain([&step.sentence]).any(|text| pointer.split(text).is_some()) {
+            return Err(PlayError::MissingWords(pointer.words).at(line));
+        }
+        step.pointer = Some(pointer);
         Ok(())
     }
 
@@ -299,17 +325,7 @@ impl LessonBuilder {
         // A scenario without steps is shown as one step, unless it only sets up a challenge.
         if steps.is_empty() && challenge.is_none() {
             let from = self.opened.expect("the world was set up");
-            let sentence = summary.unwrap_or("Watch what happens.").to_owned();
-            steps.push(Step {
-                sentence,
-                caption: None,
-                view: None,
-                spotlight: Vec::new(),
-                question: None,
-                from,
-                stop: end,
-                to: end,
-            });
+            steps.push(Step::new(summary.unwrap_or("Watch what happens."), from, end));
         }
         Playback {
             title: scenario.title().or(summary).unwrap_or(UNTITLED).to_owned(),
@@ -317,6 +333,8 @@ impl LessonBuilder {
             run: simulation.to_run(),
             end,
             steps,
+            labels: self.labels,
+            longest_log: self.longest_log,
             know: self.know,
             challenge,
         }

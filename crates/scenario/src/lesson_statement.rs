@@ -6,10 +6,14 @@
 use super::ScenarioError;
 use super::condition::condition;
 use super::goal::{forbidden, goal};
+use super::pointer::{Pointer, target};
 use super::seek::seek;
 use super::statement::Statement;
 use raftbank_bank::base::Endpoint;
 use raftbank_sim::action::cursor::Cursor;
+
+/// The number of characters that fit beside a server's name.
+const LABEL_LETTERS_MAX: usize = 4;
 
 /// Parses a lesson statement; `None` if the line is another kind of statement.
 pub(super) fn lesson_statement(
@@ -25,8 +29,11 @@ pub(super) fn lesson_statement(
         "step" => Statement::Step(keyword_and_text(cursor, "a sentence")?),
         "caption" => Statement::Caption(keyword_and_text(cursor, "the step in a few words")?),
         "predict" => Statement::Predict(keyword_and_text(cursor, "a question")?),
-        "because" => {
-            Statement::Because(keyword_and_text(cursor, "why the answer is right or wrong")?)
+        "because" => Statement::Because(keyword_and_text(cursor, "a reason")?),
+        "point" => {
+            let words = keyword_and_text(cursor, "the words to mark")?;
+            cursor.require("at")?;
+            Statement::Point(Pointer::new(words.trim(), target(cursor)?))
         }
         "know" => Statement::Know(keyword_and_text(cursor, "the lesson's conclusion")?),
         "hint" => Statement::Hint(keyword_and_text(cursor, "a hint")?),
@@ -48,6 +55,8 @@ pub(super) fn lesson_statement(
 fn statement_without_text(cursor: &mut Cursor<'_>) -> Result<Option<Statement>, ScenarioError> {
     Ok(Some(if cursor.take("spotlight") {
         Statement::Spotlight(spotlight(cursor)?)
+    } else if cursor.take("label") {
+        Statement::Label(cursor.server()?, label(cursor)?)
     } else if cursor.take("later") {
         Statement::Later
     } else if cursor.take("seek") {
@@ -69,6 +78,15 @@ fn quoted_text(cursor: &mut Cursor<'_>, expected: &str) -> Result<String, Scenar
         return Err(cursor.error(at, format!("expected {expected}, not empty text")));
     }
     Ok(quoted_text)
+}
+
+fn label(cursor: &mut Cursor<'_>) -> Result<String, ScenarioError> {
+    let at = cursor.at();
+    let label = quoted_text(cursor, "a label")?;
+    if label.chars().count() > LABEL_LETTERS_MAX {
+        return Err(cursor.error(at, format!("a label has at most {LABEL_LETTERS_MAX} characters")));
+    }
+    Ok(label)
 }
 
 fn spotlight(cursor: &mut Cursor<'_>) -> Result<Vec<Endpoint>, ScenarioError> {

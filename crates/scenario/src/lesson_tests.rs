@@ -192,6 +192,32 @@ fn a_step_keeps_its_spotlight_caption_and_explanations() {
 }
 
 #[test]
+fn a_step_has_one_reason_and_points_with_words_that_it_has() {
+    let step = format!("{CLUSTER}\nlabel S2 \"(a)\"\nstep \"S1 leads.\"");
+    let playback = prepared(&format!(
+        "{step}\npoint \"votes\" at S2\nbecause \"It got two *votes*.\"\npredict \"Who?\"\n\
+         answer \"S1\" if S1 leads\nbecause \"Yes.\"\nanswer \"S2\" if S2 leads\nrun 100ms"
+    ));
+    let (played, second) = (&playback.steps[0], "S2".parse().unwrap());
+    assert_eq!(played.text(), "S1 leads. It got two *votes*.");
+    assert_eq!(played.pointer, Some(crate::Pointer::new("votes", crate::Target::Server(second))));
+    assert_eq!((playback.labels[&second].as_str(), playback.longest_log.0), ("(a)", 1));
+    for (lines, complaint) in [
+        ("point \"lead\" at S1", "line 5, column 1: neither the step's sentence nor its reason"),
+        ("point \"S1\" at S7 log", "line 5, column 1: there is no S7"),
+        ("point \"S1\" at the leader", "line 5, column 15: expected a thing in the picture"),
+        ("point \"S1\" at S1\npoint \"S1\" at S1", "line 6, column 1: 'point' must come once"),
+        ("because \"A.\"\nbecause \"B.\"", "line 6, column 1: 'because' must come once"),
+        ("run 1s\nbecause \"A.\"", "line 6, column 1: 'because' must come once"),
+        ("label S1 \"a\"", "line 5, column 1: 'label' must come after 'cluster'"),
+        ("label S1 \"the top\"", "line 5, column 10: a label has at most 4 characters"),
+    ] {
+        let found = error(&format!("{step}\n{lines}"));
+        assert!(found.starts_with(complaint), "{lines}: {found}");
+    }
+}
+
+#[test]
 fn a_step_ends_with_its_last_wait_or_with_later() {
     let question = "predict \"Is it up?\"\nanswer \"Yes\" if S1 up\nanswer \"No\" if S1 down";
     let steps = |rest: &str| {

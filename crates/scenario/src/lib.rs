@@ -18,7 +18,7 @@
 //! # Lessons and challenges
 //!
 //! A *lesson* is a scenario with [`Step`]s: each has a sentence, a stretch of the run to watch, and
-//! perhaps a question. A *challenge* ends in a [`Goal`], which readers reach by their own actions.
+//! perhaps a reason, a [`Pointer`] and a question. A *challenge* ends in a [`Goal`], which readers reach by their own actions.
 //!
 //! **The run decides which answer is right**, so a lesson cannot disagree with its own run. Its
 //! answers are [`Condition`]s, evaluated when the step ends. An author may mark one as `intended`.
@@ -67,6 +67,7 @@ mod past;
 pub mod payment_file;
 mod pending;
 mod playback;
+mod pointer;
 mod preparation;
 mod prepared;
 pub mod prose;
@@ -106,6 +107,7 @@ pub use other_side::ATTACK_SPAN_MAX;
 pub use past::Past;
 pub use playback::{Answer, Challenge, Moment, Playback, Question, Step};
 pub use playback::{prepare_exactly, prepare_within};
+pub use pointer::{Pointer, Target};
 pub use preparation::Preparation;
 pub use prepared::{LessonStep, PreparedLesson, prepare_lesson_exactly};
 pub use raftbank_sim::action::{TextError as ScenarioError, parse_action};

@@ -21,6 +21,9 @@ const FIRST_WITH_SERVER_BALANCES: Revision = Revision(7);
 /// The first revision whose release can read `crash leader`.
 const FIRST_WITH_LEADER: Revision = Revision(7);
 
+/// The first revision whose release can read `point` and `label`.
+const FIRST_WITH_POINT: Revision = Revision(8);
+
 impl Scenario {
     /// Returns the same scenario on the previous engine revision, if it may have been written for
     /// that one: it names no revision, and uses only statements that existed then. `failure` is its
@@ -101,6 +104,7 @@ fn first_revision(statement: &Statement) -> Revision {
         _ if condition_of(statement).is_some_and(has_server_balance) => FIRST_WITH_SERVER_BALANCES,
         Statement::Answer { is_intended: true, .. } => FIRST_WITH_INTENDED,
         Statement::Show(_) => FIRST_WITH_SHOW,
+        Statement::Point(_) | Statement::Label(..) => FIRST_WITH_POINT,
         _ => Revision::OLDEST,
     }
 }

@@ -23,7 +23,7 @@ enum Part {
     AfterCluster,
     /// Actions and waits before the first step.
     Setup,
-    /// Directly after a `step`, where its spotlight, caption and expectations appear.
+    /// Directly after a `step`, where its reason, pointer, view and expectations appear.
     StepHeader,
     /// Inside a question.
     Question(OpenQuestion),
@@ -55,14 +55,19 @@ pub(super) fn check(statements: &[(usize, &Statement)]) -> Result<(), ScenarioEr
 
     let mut part = Part::Head;
     let mut clusters = Vec::new();
-    let mut has_view = false;
+    // The keywords that the step has used, of those that it may have only once.
+    let mut used = Vec::new();
     for (position, &(line, statement)) in statements.iter().enumerate() {
         // In `Head`, any earlier line can only have been the title.
         part = next(part, position > 0, line, statement).map_err(|why| error(line, why))?;
         match statement {
-            Statement::Step(_) => has_view = false,
-            Statement::Show(_) if has_view => return Err(error(line, OrderError::SecondView)),
-            Statement::Show(_) => has_view = true,
+            Statement::Step(_) => used.clear(),
+            _ if part == Part::StepHeader && let Some(second) = if_repeated(statement) => {
+                if used.contains(&second) {
+                    return Err(error(line, second));
+                }
+                used.push(second);
+            }
             Statement::Cluster(_) if clusters.len() == MAX_RUNS => {
                 return Err(error(line, OrderError::TooManyRuns));
             }
@@ -86,8 +91,18 @@ pub(super) fn check(statements: &[(usize, &Statement)]) -> Result<(), ScenarioEr
     }
 }
 
+/// Returns the error for a second statement of this kind, if a step may have only one.
+fn if_repeated(statement: &Statement) -> Option<OrderError> {
+    match statement {
+        Statement::Show(_) => Some(OrderError::SecondView),
+        Statement::Because(_) => Some(OrderError::NotOnceAfter("because", "step")),
+        Statement::Point(_) => Some(OrderError::NotOnceAfter("point", "step")),
+        _ => None,
+    }
+}
+
 /// The reason why a statement cannot appear where it does.
-#[derive(Clone, Copy, Debug, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 enum OrderError {
     /// The first keyword is not directly below the second.
     #[error("'{0}' must come directly after '{1}'")]
@@ -113,6 +128,10 @@ enum OrderError {
     TooManyRuns,
     #[error("this run has no step, so nobody would see it")]
     RunWithoutStep,
+    #[error("'label' must come after 'cluster', and before the run's first step")]
+    MisplacedLabel,
+    #[error("'because' must come once, directly after 'answer' or 'step'")]
+    MisplacedBecause,
     #[error("a step shows one view")]
     SecondView,
     #[error("a question has at least two answers, such as 'answer \"S2\" if S2 leads'")]
@@ -173,7 +192,12 @@ fn next(
         (_, Cluster(_)) => Err(MisplacedCluster),
         (Part::AfterCluster, Seek(_)) => Ok(Part::Setup),
         (_, Seek(_)) => Err(NotOnceAfter("seek", "cluster")),
-        (Part::StepHeader, Spotlight(_) | Caption(_) | Expect(_)) => Ok(Part::StepHeader),
+        (Part::AfterCluster | Part::Setup, Label(..)) => Ok(part),
+        (_, Label(..)) => Err(MisplacedLabel),
+        (Part::StepHeader, Because(_) | Point(_) | Spotlight(_) | Caption(_) | Expect(_)) => {
+            Ok(Part::StepHeader)
+        }
+        (_, Point(_)) => Err(NotDirectlyAfter("point", "step")),
         (_, Spotlight(_)) => Err(NotDirectlyAfter("spotlight", "step")),
         (_, Caption(_)) => Err(NotDirectlyAfter("caption", "step")),
         (Part::StepHeader, Predict(_)) => {
@@ -181,7 +205,7 @@ fn next(
         }
         (_, Predict(_)) => Err(NotOnceAfter("predict", "step")),
         (_, Answer { .. }) => Err(NotDirectlyAfter("answer", "predict")),
-        (_, Because(_)) => Err(NotOnceAfter("because", "answer")),
+        (_, Because(_)) => Err(MisplacedBecause),
         (Part::Goal(set), Forbid(_) | Hint(_) | Success(_)) => Ok(Part::Goal(set)),
         (_, Forbid(_)) => Err(NotDirectlyAfter("forbid", "goal")),
         (_, Hint(_)) => Err(NotDirectlyAfter("hint", "goal")),

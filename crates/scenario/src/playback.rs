@@ -3,8 +3,8 @@
 
 use super::goal::Goal;
 use super::view::View;
-use super::{Past, Preparation, Scenario, ScenarioError};
-use raftbank_bank::base::{Endpoint, Time};
+use super::{Past, Pointer, Preparation, Scenario, ScenarioError};
+use raftbank_bank::base::{Endpoint, Index, Map, ServerId, Time};
 use raftbank_sim::sim::{Run, Simulation};
 
 /// A position in a run: the time, and the numbers of simulation steps and actions so far.
@@ -37,6 +37,10 @@ impl Moment {
 pub struct Step {
     /// The step's text. It may mark a technical term: see [`super::prose`].
     pub sentence: String,
+    /// The cause of what the sentence states, or what follows from it.
+    pub reason: Option<String>,
+    /// The marked words, which are in the sentence or else in the reason.
+    pub pointer: Option<Pointer>,
     /// A short version of the sentence, for projector mode.
     pub caption: Option<String>,
     /// The view that is open during the step.
@@ -51,6 +55,31 @@ pub struct Step {
     pub stop: Moment,
     /// The start of the next step.
     pub to: Moment,
+}
+
+impl Step {
+    pub(super) fn new(sentence: &str, from: Moment, to: Moment) -> Self {
+        Self {
+            sentence: sentence.to_owned(),
+            reason: None,
+            pointer: None,
+            caption: None,
+            view: None,
+            spotlight: Vec::new(),
+            question: None,
+            from,
+            stop: to,
+            to,
+        }
+    }
+
+    /// Returns the sentence, followed by its reason.
+    pub fn text(&self) -> String {
+        match &self.reason {
+            Some(reason) => format!("{} {reason}", self.sentence),
+            None => self.sentence.clone(),
+        }
+    }
 }
 
 /// A question about the end of a step. The run determines the right answer.
@@ -95,6 +124,10 @@ pub struct Playback {
     pub end: Moment,
     /// The steps. A scenario without any is shown as one.
     pub steps: Vec<Step>,
+    /// The words beside some servers' names in the logs.
+    pub labels: Map<ServerId, String>,
+    /// The last index of the longest log in any step, for which the picture keeps room.
+    pub longest_log: Index,
     /// The lesson's conclusion, from its `know` statement.
     pub know: Option<String>,
     /// The challenge that follows the steps.

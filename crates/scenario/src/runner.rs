@@ -217,6 +217,16 @@ impl Player {
         result.map_err(at(line))
     }
 
+    /// Checks that the cluster has a server or a client.
+    fn check_endpoint(&self, endpoint: Endpoint) -> Result<(), PlayError> {
+        let world = self.simulation.world();
+        let is_there = match endpoint {
+            Endpoint::Server(id) => world.node(id).is_some(),
+            Endpoint::Client(id) => world.client(id).is_some(),
+        };
+        is_there.then_some(()).ok_or_else(|| PlayError::UnknownName(endpoint.to_string()))
+    }
+
     /// Executes a lesson or challenge statement, which does not affect the world.
     fn execute_lesson_statement(
         &mut self,
@@ -229,15 +239,17 @@ impl Player {
                 self.lesson.step(sentence, &self.simulation);
             }
             Statement::Spotlight(endpoints) => {
-                let world = self.simulation.world();
-                let is_there = |end: &Endpoint| match end {
-                    Endpoint::Server(id) => world.node(*id).is_some(),
-                    Endpoint::Client(id) => world.client(*id).is_some(),
-                };
-                if let Some(unknown_name) = endpoints.iter().find(|end| !is_there(end)) {
-                    return Err(PlayError::UnknownName(unknown_name.to_string()).at(line));
-                }
+                endpoints.iter().try_for_each(|end| self.check_endpoint(*end)).map_err(at(line))?;
                 self.lesson.spotlight(endpoints);
+            }
+            Statement::Point(pointer) => {
+                let named = pointer.target.endpoint();
+                named.map_or(Ok(()), |end| self.check_endpoint(end)).map_err(at(line))?;
+                self.lesson.point(line, pointer);
+            }
+            Statement::Label(server, label) => {
+                self.check_endpoint(Endpoint::Server(*server)).map_err(at(line))?;
+                self.lesson.label(*server, label);
             }
             Statement::Show(view) => self.lesson.show(*view),
             Statement::Caption(caption) => self.lesson.caption(caption),

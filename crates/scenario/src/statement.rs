@@ -12,6 +12,7 @@ use super::goal::{Forbidden, Goal};
 use super::leader_line::LeaderLine;
 use super::lesson_statement::lesson_statement;
 use super::opening::{Opening, opening};
+use super::pointer::Pointer;
 use super::seek::Seek;
 use super::view::{View, show};
 use raftbank_bank::base::{Endpoint, ServerId, Span};
@@ -43,6 +44,10 @@ pub enum Statement {
     Step(String),
     /// `spotlight S2 Alice`: the servers and clients to highlight in this step.
     Spotlight(Vec<Endpoint>),
+    /// `point "block 2" at S1 block 2`: the words of this step that are marked, and their thing.
+    Point(Pointer),
+    /// `label S2 "(a)"`: the words beside a server's name in the logs of this run.
+    Label(ServerId, String),
     /// `show ledger`: the view that is open during this step.
     Show(View),
     /// `caption "…"`: a short version of the step's sentence, for projector mode.
@@ -56,7 +61,7 @@ pub enum Statement {
         /// Whether `intended` follows, which fails the lesson unless this answer is the right one.
         is_intended: bool,
     },
-    /// `because "…"`: why the answer above it is right or wrong.
+    /// `because "…"`: the reason of the step above it, or why the answer above it is right or wrong.
     Because(String),
     /// `later`: ends the step. The following statements only prepare the next one, and are skipped
     /// in playback.

@@ -14,7 +14,7 @@ const CONFIRMATIONS: RangeInclusive<u32> = 1..=10;
 /// A view that a step can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
-    /// Every server's log, side by side.
+    /// Every server's log, side by side, in place of the diagram.
     Ledger,
     /// The blocks with their hashes.
     Chain,

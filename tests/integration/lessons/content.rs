@@ -96,8 +96,7 @@ fn step_texts_match_whether_the_rule_is_on() {
         for shown in prepared(scenario)?.steps() {
             let is_off =
                 shown.playback.run.config.rules.off().any(|rule| Some(rule) == rule_of(entry));
-            let caption = shown.step.caption.as_deref().unwrap_or_default();
-            let text = format!("{} {caption}", shown.step.sentence).to_lowercase();
+            let text = shown.step.text().to_lowercase();
             if text.contains(if is_off { "with the rule" } else { "rule off" }) {
                 return Err(format!("the run shows the opposite of '{text}'"));
             }
@@ -193,8 +192,10 @@ fn every_server_and_client_in_a_sentence_is_highlighted() {
             .map(|shown| shown.step)
             .filter(|step| !step.spotlight.is_empty())
         {
-            let named = words(&step.sentence).filter(|word| word.starts_with(char::is_uppercase));
-            let mut named = named.filter_map(|word| word.parse::<Endpoint>().ok());
+            let text = step.text();
+            let named = words(&text).filter(|word| word.starts_with(char::is_uppercase));
+            let pointed = step.pointer.as_ref().and_then(|pointer| pointer.target.endpoint());
+            let mut named = named.filter_map(|word| word.parse::<Endpoint>().ok()).chain(pointed);
             if let Some(dimmed) = named.find(|endpoint| !step.spotlight.contains(endpoint)) {
                 return Err(format!("{dimmed} is dimmed in '{}'", step.sentence));
             }
@@ -209,7 +210,7 @@ fn crashes_restarts_and_payments_between_steps_are_announced() {
     check_each(|_, scenario| {
         for playback in prepared(scenario)?.runs() {
             for pair in playback.steps.windows(2) {
-                let text = &pair[1].sentence;
+                let text = pair[1].text();
                 for stamped in &playback.run.actions[pair[0].stop.actions..pair[1].from.actions] {
                     let who = match &stamped.action {
                         Action::Crash { .. } if text.contains("power fails") => continue,
@@ -316,7 +317,7 @@ fn the_tour_has_eight_steps_and_each_introduces_at_most_one_term() {
         let terms = prose::parts(sentence).filter(|(_, is_term)| *is_term);
         terms.map(|(term, _)| term).collect::<Vec<_>>().join(", ")
     };
-    let terms: Vec<String> = lesson.steps().map(|shown| term(&shown.step.sentence)).collect();
+    let terms: Vec<String> = lesson.steps().map(|shown| term(&shown.step.text())).collect();
     // Released links and saved progress name steps up to 7.
     assert_eq!(terms, ["", "", "leader", "commits", "term", "", "", "hash"]);
 }
@@ -337,7 +338,7 @@ fn the_course_introduces_the_names_of_the_paper() {
 #[test]
 fn the_first_sentence_says_what_raft_is_for() {
     let lesson = prepared(&scenario(find("one_bank_five_servers").unwrap())).unwrap();
-    let first = &lesson.runs()[0].steps[0].sentence;
+    let first = lesson.runs()[0].steps[0].text();
     assert!(["Raft", "agree", "fail"].iter().all(|word| first.contains(word)), "{first}");
 }
 
@@ -347,6 +348,6 @@ fn the_steps_of_the_core_path_state_the_rules_that_optional_lessons_explain() {
     let steps: Vec<_> = lessons.iter().flat_map(|lesson| lesson.steps()).collect();
     assert!(steps.len() <= 80, "the path has grown to {} steps", steps.len());
     for rule in ["Random timeouts", "one vote per term", "only a block that conflicts"] {
-        assert!(steps.iter().any(|shown| shown.step.sentence.contains(rule)), "{rule}");
+        assert!(steps.iter().any(|shown| shown.step.text().contains(rule)), "{rule}");
     }
 }

@@ -1,4 +1,4 @@
-//! Checks that nothing gives away a question's answer: not its moment, its caption or its options.
+//! Checks that nothing gives away a question's answer: not its moment, its step's text or its options.
 
 use super::content::replayed;
 use super::{check_each, prepared, scenario};
@@ -146,14 +146,14 @@ fn no_rule_about_length_or_position_beats_chance_by_much() {
 }
 
 #[test]
-fn no_caption_words_the_reason_of_the_right_option() {
+fn no_step_words_the_reason_of_the_right_option() {
     check_each(|_, scenario| {
         for step in prepared(scenario)?.steps().map(|shown| shown.step) {
-            let (Some(question), Some(caption)) = (&step.question, &step.caption) else { continue };
+            let (Some(question), text) = (&step.question, step.text()) else { continue };
             let mut clauses =
                 question.answers[question.right].text.split([',', ':']).map(str::trim);
-            if clauses.any(|clause| clause.contains(' ') && caption.contains(clause)) {
-                return Err(caption.clone());
+            if clauses.any(|clause| clause.contains(' ') && text.contains(clause)) {
+                return Err(text);
             }
         }
         Ok(())

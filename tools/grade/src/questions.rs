@@ -118,7 +118,7 @@ impl Quiz {
     pub(crate) fn of(lesson: &PreparedLesson, address: &str) -> Self {
         let steps = (1..).zip(lesson.steps()).filter_map(|(number, shown)| {
             let question = shown.step.question.clone()?;
-            Some(AskingStep { number, sentence: shown.step.sentence.clone(), question })
+            Some(AskingStep { number, sentence: shown.step.text(), question })
         });
         Self { address: address.into(), steps: steps.collect() }
     }

@@ -32,7 +32,7 @@ use crate::features::timeline::component::timeline_bar;
 use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
 use crate::model::command::Command;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::selection::Panel;
 use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};

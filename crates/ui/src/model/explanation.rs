@@ -1,6 +1,6 @@
 //! A headline with its reason, and the time that it takes to read them.
 
-use super::pointer::{Pointer, Target};
+use raftbank_scenario::{Pointer, Target};
 use raftbank_why::decision::Wording;
 
 /// The real time in which a reader notices a new sentence, and finds what it points at.

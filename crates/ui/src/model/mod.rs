@@ -7,7 +7,6 @@ pub(crate) mod explanation;
 pub(crate) mod further_reading;
 pub(crate) mod hand_in;
 pub(crate) mod holds;
-pub(crate) mod pointer;
 pub mod queries;
 pub(crate) mod render_schedule;
 pub(crate) mod rerun;

@@ -3,7 +3,7 @@
 //! parent hash, nonce and hash.
 
 use super::hash::{ShortHash, target};
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::membership::member_lines;
 use crate::model::tamper::{BlockStatus, Tampering};
 use crate::model::workspace::requests::refused;

@@ -1,7 +1,7 @@
 //! Decides how many block cards fit into the blockchain strip under the diagram, and how much each
 //! of them shows. A *chip* is a small button that pages to older or newer blocks.
 
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::selection::UiState;
 use crate::platform::address::Display;
 

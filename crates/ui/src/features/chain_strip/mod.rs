@@ -18,7 +18,7 @@ pub(crate) mod layout;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::logs::Logs;
 use crate::model::standing::main_chain::{MainChain, holds};

@@ -63,7 +63,7 @@ pub(crate) use placement::Placement;
 pub(crate) use sizes::Sizes;
 
 use crate::features::clients::Line;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::Condition;
 use geometry::Rect;
 use raftbank_bank::base::{ClientId, Index, ServerId};

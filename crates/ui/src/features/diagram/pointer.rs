@@ -6,7 +6,7 @@ use super::layout::{Spot, disk};
 use super::sizes::{DISC, LEADER};
 use super::text_width::tight_width;
 use super::{BlockState, ClusterDiagram, ServerMark};
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::Condition;
 use crate::text::decimal::tenths;
 use raftbank_bank::base::{Index, Term};

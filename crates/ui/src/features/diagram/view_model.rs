@@ -13,7 +13,7 @@ use super::{
     ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, PageContext, SerialNumbers,
     ServerMark, Tone,
 };
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::Condition;
 use crate::model::queries::membership::member_kind;
 use crate::model::selection::{DiagramState, Selection};

@@ -4,7 +4,7 @@ use crate::features::sidebar::{
     AnswerOption, AnswerVerdict, Footer, FooterButton, Offer, Suggestion, Title, Tone,
 };
 use crate::model::command::Command;
-use crate::model::pointer::Pointer;
+use raftbank_scenario::Pointer;
 use raftbank_bank::base::{Endpoint, Rule, ServerId};
 
 /// One page of a lesson.

@@ -133,7 +133,7 @@ fn step_figure(
         }
     });
     let picture = figure.svg(&replay.into_simulation()).into();
-    Some(PrintContext { picture, step: String::new(), text: typeset(&step.sentence), asks })
+    Some(PrintContext { picture, step: String::new(), text: typeset(&step.text()), asks })
 }
 
 fn describe_cause(cause: &Cause) -> (String, String) {

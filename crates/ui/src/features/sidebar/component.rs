@@ -4,7 +4,7 @@ use super::{Actions, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestio
 use crate::model::command::Command;
 use crate::model::explanation::Explanation;
 use crate::model::further_reading::FurtherReading;
-use crate::model::pointer::Pointer;
+use raftbank_scenario::Pointer;
 use crate::model::queries::rules;
 use crate::widgets::press::press;
 use crate::widgets::{self, Icon};

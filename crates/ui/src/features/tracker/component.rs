@@ -2,7 +2,7 @@
 
 use super::{Row, RowState, Tracker};
 use crate::model::command::Command;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::selection::Selection;
 use crate::widgets::Icon;
 use crate::widgets::press::press;

@@ -12,7 +12,7 @@ mod rows;
 mod tests;
 
 use crate::features::clients::Account;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::faults;
 use crate::model::standing::{BankChain, Loss};
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;

@@ -21,7 +21,7 @@ use crate::features::timeline::TimelineBar;
 use crate::features::timeline::clock_note::ClockNote;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::rules;
 use crate::model::selection::UiState;
 use crate::model::standing::members;

@@ -12,7 +12,7 @@ use crate::features::settings::draft::Draft;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::receipt;
 use crate::features::tracker::Follower;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::{Selection, UiState};
 use crate::platform::address::Display;

@@ -9,7 +9,7 @@ use super::script::{majority, rejoining};
 use crate::features::attacks::attack::turn_of;
 use crate::features::attacks::{Finding, Kind, Row};
 use crate::model::explanation::Explanation;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::lies;
 use crate::model::standing::{self, BankChain, Needs};
 use crate::text::prose::{block, count_in_words, names};

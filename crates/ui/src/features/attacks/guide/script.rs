@@ -6,7 +6,7 @@
 use super::moment::{Moment, Payment};
 use crate::features::chain_strip::hash::requirement;
 use crate::model::explanation::Explanation;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::votes_needed;
 use crate::model::standing::members;
 use crate::text::prose::{block, count_in_words, names, number};

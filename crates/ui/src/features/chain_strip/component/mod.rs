@@ -8,7 +8,7 @@ use super::columns::Column;
 use super::hash::requirement;
 use super::{ForkRow, Strip};
 use crate::model::command::Command;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::heights::Position;

@@ -4,7 +4,7 @@ use super::evidence::{forgeable, stranded_leader};
 use super::progress::{Stage, TourProgress};
 use super::stops::StopKind;
 use super::task::Task;
-use crate::model::pointer::{Pointer, Target};
+use raftbank_scenario::{Pointer, Target};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Simulation;
 

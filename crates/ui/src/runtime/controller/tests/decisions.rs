@@ -4,7 +4,7 @@ use super::browser::act;
 use super::tab::{Tab, signed};
 use crate::features::decisions::{Current, DecisionList};
 use crate::model::command::{Command, Travel};
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::queries::labels;
 use crate::model::shortcuts::Stride;
 use raftbank_bank::base::{Rule, ServerId};

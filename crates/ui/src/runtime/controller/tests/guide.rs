@@ -6,7 +6,7 @@ use crate::features::attacks::{Kind, SEQUENCE};
 use crate::features::chain_strip::{MemberBlocks, Strip};
 use crate::features::diagram::ClusterDiagram;
 use crate::model::command::Command;
-use crate::model::pointer::Target;
+use raftbank_scenario::Target;
 use crate::model::selection::{DiagramState, Pane, Selection};
 use crate::model::shortcuts::Shortcut;
 use crate::model::tamper::TamperCommand;
