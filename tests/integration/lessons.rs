@@ -138,7 +138,7 @@ fn every_step_fits_a_slide() {
 fn a_lesson_about_logs_has_them_in_every_step() {
     check_each(|_, scenario| {
         let views: Vec<_> = prepared(scenario)?.steps().map(|shown| shown.step.view).collect();
-        let jumps = views.contains(&Some(View::Ledger)) && views.contains(&None);
+        let jumps = views.contains(&Some(View::Logs)) && views.contains(&None);
         (!jumps).then_some(()).ok_or_else(|| "only some steps have 'show ledger'".to_owned())
     });
 }

@@ -92,8 +92,8 @@ impl Scenario {
 fn without_wording(statement: &Statement) -> Option<Statement> {
     use Statement::*;
     match statement {
-        Spotlight(_) | Point(_) | Label(..) | Caption(_) | Because(_) | Know(_) | Hint(_) | Success(_) | Expect(_)
-        | Check | Why(_) => None,
+        Spotlight(_) | Point(_) | Label(..) | Caption(_) | Because(_) | Know(_) | Hint(_)
+        | Success(_) | Expect(_) | Check | Why(_) => None,
         Step(_) => Some(Step(String::new())),
         Predict(_) => Some(Predict(String::new())),
         Answer { condition, .. } => {

@@ -62,7 +62,9 @@ pub(super) fn check(statements: &[(usize, &Statement)]) -> Result<(), ScenarioEr
         part = next(part, position > 0, line, statement).map_err(|why| error(line, why))?;
         match statement {
             Statement::Step(_) => used.clear(),
-            _ if part == Part::StepHeader && let Some(second) = if_repeated(statement) => {
+            _ if part == Part::StepHeader
+                && let Some(second) = if_repeated(statement) =>
+            {
                 if used.contains(&second) {
                     return Err(error(line, second));
                 }

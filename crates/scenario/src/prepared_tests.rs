@@ -38,7 +38,7 @@ fn steps_are_numbered_across_runs_and_evaluated_in_their_own_run() {
     let steps: Vec<_> =
         lesson.steps().map(|shown| (shown.run, shown.step.view, right(shown))).collect();
     let expected =
-        [(0, Some(View::Ledger), Some(0)), (1, None, Some(1)), (1, Some(View::Chain), None)];
+        [(0, Some(View::Logs), Some(0)), (1, None, Some(1)), (1, Some(View::Chain), None)];
     assert_eq!(steps, expected);
     assert_eq!(lesson.step_count(), 3);
     let setup =

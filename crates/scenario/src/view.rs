@@ -15,7 +15,7 @@ const CONFIRMATIONS: RangeInclusive<u32> = 1..=10;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
     /// Every server's log, side by side, in place of the diagram.
-    Ledger,
+    Logs,
     /// The blocks with their hashes.
     Chain,
     /// The run under Raft and under Bitcoin's rule.
@@ -31,7 +31,7 @@ pub(super) fn show(line: usize, text: &str) -> Result<Option<View>, ScenarioErro
         return Ok(None);
     }
     let view = if cursor.take("ledger") {
-        View::Ledger
+        View::Logs
     } else if cursor.take("chain") {
         View::Chain
     } else if cursor.take("compare") {

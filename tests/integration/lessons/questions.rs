@@ -79,7 +79,7 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
         why_the_timers_are_random: Nobody
         choosing_the_timeout: Nobody wins
         paid_twice: 10
-        old_blocks_do_not_count: No, not before a block of term 3 commits
+        old_blocks_do_not_count: No, not before a block of term 4 commits
         late_messages: It keeps both blocks
         reading_is_harder_than_it_looks: Nothing yet
         two_leaders_at_once: It has to wait, and she hears nothing

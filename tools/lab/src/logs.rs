@@ -30,8 +30,10 @@ pub struct Logs {
 }
 
 impl Logs {
-    /// Returns the paper's Figure 7: its leader, then the followers (a) to (f).
+    /// Returns the paper's Figure 7: its leader at the top, then the followers (a) to (f).
     pub fn figure_7() -> Self {
+        let mut layout = Layout::default();
+        layout.set_names(["Top", "a", "b", "c", "d", "e", "f"]);
         Self::of(&[
             &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
             &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -41,6 +43,7 @@ impl Logs {
             &[1, 1, 1, 4, 4, 4, 4],
             &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
         ])
+        .with_layout(layout)
     }
 
     /// Returns the paper's Figure 8 (c).

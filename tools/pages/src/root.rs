@@ -57,8 +57,8 @@ struct Props {
 #[component]
 fn Root(Props { view, send }: &Props) -> Html {
     match view {
-        ToolView::Lab { fragment, is_sharing } => {
-            html! { <LabPage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
+        ToolView::Lab { fragment, is_sharing, is_presenting } => {
+            html! { <LabPage fragment={fragment.clone()} is_sharing={*is_sharing} is_presenting={*is_presenting} {send} /> }
         }
         ToolView::Change { fragment, is_sharing } => {
             html! { <ChangePage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }

@@ -5,8 +5,8 @@ use super::help::shortcuts_enabled;
 use crate::features::palette::component::Palette;
 use crate::model::command::Command;
 use crate::model::shortcuts::{self, Focus, Press, Shortcut};
-use crate::platform::address::Display;
 use crate::platform::browser;
+use crate::platform::listener::{Listener, listen, listen_in_phase};
 use crate::runtime::driver::Runtime;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -48,7 +48,6 @@ pub(crate) fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>
         let alt = event.alt_key();
         let meta = event.meta_key();
         let press = Press { key: &key, ctrl, alt, meta, held: event.repeat() };
-        let on_projector = Display::of(&browser::address()) == Display::Lecture;
         // Escape is no character key, so it closes things even while the shortcuts are off.
         if !shortcuts_enabled() && key != "Escape" {
             return;
@@ -57,7 +56,7 @@ pub(crate) fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>
             event.prevent_default();
             return runtime.send(answer);
         }
-        let found = shortcuts::find(press, focus_of(&event), on_projector);
+        let found = shortcuts::find(press, focus_of(&event), browser::is_presenting());
         let Some((shortcut, server)) = found else { return };
         event.prevent_default();
         match shortcut {
@@ -146,41 +145,4 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
 pub(crate) fn guard_double_presses() -> [Listener; 4] {
     let guard = double_press::guard();
     double_press::EVENTS.map(|event| listen_in_phase(event, true, guard.clone()))
-}
-
-fn listen(event: &'static str, handle: impl Fn(web_sys::Event) + 'static) -> Listener {
-    listen_in_phase(event, false, handle)
-}
-
-fn listen_in_phase(
-    event: &'static str,
-    captures: bool,
-    handle: impl Fn(web_sys::Event) + 'static,
-) -> Listener {
-    let listener = Closure::<dyn Fn(web_sys::Event)>::new(handle);
-    let _ = browser::window().add_event_listener_with_callback_and_bool(
-        event,
-        listener.as_ref().unchecked_ref(),
-        captures,
-    );
-    Listener { event, captures, listener }
-}
-
-/// A window event listener that is removed when it is dropped.
-pub(crate) struct Listener {
-    event: &'static str,
-    /// Whether it runs before the listeners of the event's target.
-    captures: bool,
-    listener: Closure<dyn Fn(web_sys::Event)>,
-}
-
-impl Drop for Listener {
-    fn drop(&mut self) {
-        let listener = self.listener.as_ref().unchecked_ref();
-        let _ = browser::window().remove_event_listener_with_callback_and_bool(
-            self.event,
-            listener,
-            self.captures,
-        );
-    }
 }

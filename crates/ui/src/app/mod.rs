@@ -11,6 +11,7 @@ mod double_press;
 mod events;
 mod help;
 mod menu;
+mod picture;
 mod print;
 mod projector;
 mod script_api;
@@ -19,20 +20,14 @@ mod tool;
 mod top_bar;
 
 use crate::features::branches::component as branches;
-use crate::features::chain_strip::component::WithStrip;
-use crate::features::compare::component::{CompareSides, Pane};
-use crate::features::diagram::component::DiagramPane;
-use crate::features::inspector::facts_card;
 use crate::features::learn::component::LearnPage;
 use crate::features::palette::component::use_palette;
-use crate::features::race::component::{RacePage, picture};
-use crate::features::share::component as share;
+use crate::features::race::component::RacePage;
 use crate::features::sidebar::component::actions;
 use crate::features::timeline::component::timeline_bar;
 use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
 use crate::model::command::Command;
-use raftbank_scenario::Target;
 use crate::model::selection::Panel;
 use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};
@@ -40,6 +35,7 @@ use crate::platform::{browser, crash_journal};
 use crate::runtime::controller::{PageModel, Sidebar, SidebarStyle};
 use crate::runtime::driver::{Runtime, prepare};
 use crate::widgets::press::{on, press};
+use raftbank_scenario::Target;
 use std::rc::Rc;
 use tool::ToolHost;
 use yew::prelude::*;
@@ -121,7 +117,11 @@ pub(crate) fn App() -> Html {
     let menu_is_in_sidebar = page.is_narrow && page.learn.is_none();
     let is_sharing = state.panel == Some(Panel::Share);
     let tool = match page.tool.clone() {
-        Some(Tool::Lab(fragment)) => Some(ToolView::Lab { fragment, is_sharing }),
+        Some(Tool::Lab(fragment)) => Some(ToolView::Lab {
+            fragment,
+            is_sharing,
+            is_presenting: page.display == Display::Lecture,
+        }),
         Some(Tool::Change(fragment)) => Some(ToolView::Change { fragment, is_sharing }),
         Some(Tool::Grade(fragment)) => Some(ToolView::Grade { fragment }),
         Some(Tool::LogViewer) => Some(ToolView::LogViewer),
@@ -177,7 +177,7 @@ pub(crate) fn App() -> Html {
         page.timeline.is_past.then_some("in-past"),
         offered.map(|_| "with-actions"),
         (has_tracker && page.compare.is_none()).then_some("with-tracker"),
-        page.pointed.is_some_and(Target::is_only_on_card).then_some("with-pointed-card"),
+        page.state.pointed.is_some_and(Target::is_only_on_card).then_some("with-pointed-card"),
         page.state.tampering.is_some().then_some("with-tamper"),
         tour.is_some_and(|tour| tour.hides_terms).then_some("no-terms"),
         tour.is_some_and(|tour| tour.hides_hashes).then_some("no-hashes")
@@ -193,9 +193,9 @@ pub(crate) fn App() -> Html {
             <main key="bank" {class}>
                 { top.clone() }
                 if let Some(comparison) = &page.comparison {
-                    { branches::diagrams(cluster_region(page, &send), comparison, &send) }
+                    { branches::diagrams(picture::cluster_region(page, &send), comparison, &send) }
                 } else {
-                    { main_picture(page, &send) }
+                    { picture::view(page, &send) }
                 }
                 { sidebar::view(page, &sidebar_style, &send, &choose) }
                 <>{ for offered.map(|offered| actions(offered, &send)) }</>
@@ -222,10 +222,10 @@ pub(crate) fn App() -> Html {
             } else if let Some(Tool::Race(fragment)) = &page.tool {
                 <RacePage fragment={fragment.clone()} width={page.compare_width} top={top.clone()}
                     sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
-            } else if page.display == Display::Lecture {
-                { projector::view(page, &send) }
             } else if let Some(learn) = &page.learn {
                 <main key="learn" class="page">{ top.clone() }<LearnPage learn={learn.clone()} send={&send} /></main>
+            } else if let Some(slide) = &page.slide {
+                { projector::view(page, slide, &send) }
             } else {
                 { bank() }
             }
@@ -249,32 +249,4 @@ fn skip(event: MouseEvent) {
     browser::focus_selector(
         ":is(main > .top ~ *, .tool-wait, #tool) :is([tabindex='0'], button, input), #cluster [tabindex='0']",
     );
-}
-
-/// Renders the Cluster region with the blockchain strip below it, or what takes their place.
-fn main_picture(page: &PageModel, send: &Callback<Command>) -> Html {
-    html! {
-        if let Some(view) = &page.compare {
-            <CompareSides view={view.clone()} {send} />
-        } else if let Some(race) = &page.race {
-            <Pane name="The race" {send}>{ picture::view(race, Html::default()) }</Pane>
-        } else {
-            <WithStrip strip={page.details.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip>
-        }
-    }
-}
-
-/// Renders the Cluster region.
-fn cluster_region(page: &PageModel, send: &Callback<Command>) -> Html {
-    html! {
-        <section id="cluster" class="diagram-pane" aria-label="Cluster">
-            <DiagramPane controls={page.controls.clone()} {send} />
-            if let Some(inspector) = page.card() {
-                { facts_card(inspector, send) }
-            }
-            if let Some(shared) = &page.share {
-                { share::preview(shared, &page.timeline.track, send) }
-            }
-        </section>
-    }
 }

@@ -1,68 +1,61 @@
-//! The projector layout: one sentence, a lesson's question, the diagram and the timeline. It is
-//! controlled with the keyboard or a presentation remote.
+//! The projector's layout: a slide's text above the picture, and its keys below. The keys are buttons
+//! too, and a presentation remote sends them.
 
-use super::main_picture;
-use crate::features::lesson::page::LessonPage;
-use crate::features::narrator::Narration;
-use crate::features::sidebar::{AnswerOption, AnswerState};
+use super::picture;
+use crate::features::lesson::component::question;
+use crate::features::sidebar::component::{explained, footer_button, led_in};
 use crate::features::timeline::component::TrackView;
+use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
-use crate::runtime::controller::PageModel;
-use crate::widgets::Icon;
-use raftbank_scenario::prose;
+use crate::model::explanation::Explanation;
+use crate::platform::address::Display;
+use crate::runtime::controller::{PageModel, Slide};
+use crate::widgets::key_button;
+use crate::widgets::press::press;
 use yew::prelude::*;
 
-pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
-    let (headline, step) = (page.narration.headline(), page.narration.step());
-    let quiz = step.and_then(|step| step.question.as_ref());
-    let is_right = |answer: &AnswerOption| answer.state == AnswerState::Right;
-    // A question is open until its right answer is revealed.
-    let is_open = quiz.is_some_and(|(_, answers)| !answers.iter().any(is_right));
-    let choices = quiz.into_iter().flat_map(|(_, answers)| answers);
-    let open_options = choices.filter(|answer| answer.state == AnswerState::Open).count();
+pub(crate) fn view(page: &PageModel, slide: &Slide, send: &Callback<Command>) -> Html {
+    // An answer's reasons take the place of the slide's.
+    let reason =
+        if slide.verdicts.is_empty() { slide.explanation.reason.clone() } else { String::new() };
+    let explanation = Explanation { reason, ..slide.explanation.clone() };
+    let key =
+        |cap, words: &str, command: &Command| key_button(cap, words, press(send, command.clone()));
+    let is_playing = page.playback.playing;
+    let class = classes!(
+        "projector",
+        page.is_about_logs.then_some("with-logs"),
+        page.race.as_ref().map(|_| "racing")
+    );
     html! {
-        <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
+        <main {class}>
             <aside aria-label="Sidebar" aria-live="polite" data-mode="slide">
-                <h1 class="headline">{ prose::plain(headline) }</h1>
-                if let Some(result) = step.and_then(|step| step.tour.feedback.as_ref()) {
-                    <p class="slide-result">{ result }</p>
-                }
-                if let Some((question, answers)) = quiz {
-                    // A caption may already end with the question.
-                    <p class={if headline.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
-                    <ol class="options" aria-labelledby="question">{ for answers.iter().zip(1..).map(|answer| option(answer, is_open)) }</ol>
-                }
+                <div class="slide-text">
+                    { explained(&explanation) }
+                    <>{ for slide.verdicts.iter().enumerate().map(|(at, (lead_in, text))| led_in(lead_in, at == 0, text)) }</>
+                </div>
+                <>{ for slide.question.iter().map(|asked| question(asked, send)) }</>
+                <div class="slide-extras">
+                    if let Some(remark) = &slide.remark { <p class="slide-result">{ remark }</p> }
+                    if slide.has_tracker {
+                        <TrackerView tracker={page.tracker.clone()} pointed={page.state.pointed} {send} />
+                    }
+                    <>{ for slide.buttons.iter().map(|button| footer_button(button, send)) }</>
+                </div>
             </aside>
-            { main_picture(page, send) }
-            <footer>
+            { picture::view(page, send) }
+            <footer class="slide-keys">
+                <span>{ &slide.count }</span>
                 <section aria-label="Timeline" inert=true><TrackView track={page.timeline.track.clone()} send={send.reform(Command::from)} /></section>
-                <p class="hint">
-                    if open_options > 0 {
-                        <span><kbd>{ format!("1–{open_options}") }</kbd>{ "choose" }</span>
-                    }
-                    if !matches!(*page.narration, Narration::Lesson(LessonPage::Summary(_))) {
-                        <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
-                    }
-                    <span><kbd>{ "←" }</kbd>{ "back" }</span>
-                    <span><kbd>{ "Esc" }</kbd>{ "leave" }</span>
-                    <span role="status" aria-label="Saving">{ page.status.word() }</span>
-                </p>
+                <span role="status" aria-label="Saving">{ page.status.word() }</span>
+                if page.narration.step().is_none() || is_playing {
+                    { key("Space", if is_playing { "pause" } else { "play" }, &Command::Play(!is_playing)) }
+                }
+                if let Some((words, command)) = &slide.back { { key("←", words, command) } }
+                if let Some((words, command)) = &slide.next { { key("→", words, command) } }
+                { key("", "Learn", &Command::Learn) }
+                { key("Esc", "leave", &Command::Display(Display::Page)) }
             </footer>
         </main>
-    }
-}
-
-/// Renders an answer, with the number for a show of hands that also chooses it.
-fn option((answer, number): (&AnswerOption, usize), is_open: bool) -> Html {
-    let is_right = answer.state == AnswerState::Right;
-    html! {
-        <li class={classes!(answer.is_chosen.then_some("chosen"), is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
-            <b>{ number }</b>
-            if answer.is_chosen { <span class="sr">{ "chosen" }</span> }
-            <span>{ &answer.words }</span>
-            if is_right {
-                <i role="img" aria-label="right">{ Icon::Tick.view() }</i>
-            }
-        </li>
     }
 }

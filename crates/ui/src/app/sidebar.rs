@@ -124,7 +124,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
                 <>
                     if let Some(title) = page.sandbox_line() { { attacks::sandbox(title, send) } }
                     if explained.has_tracker {
-                        <TrackerView tracker={page.tracker.clone()} pointed={page.pointed} {send} />
+                        <TrackerView tracker={page.tracker.clone()} pointed={page.state.pointed} {send} />
                     }
                 </>
             };
@@ -158,7 +158,7 @@ fn tracker(page: &PageModel, send: &Callback<Command>) -> Html {
     html! {
         <>
             if !is_line || page.tracker.request.is_some() {
-                <TrackerView tracker={page.tracker.clone()} pointed={page.pointed} {is_line} {send} />
+                <TrackerView tracker={page.tracker.clone()} pointed={page.state.pointed} {is_line} {send} />
             }
             if page.offers_play() { { play_offer(send) } }
         </>

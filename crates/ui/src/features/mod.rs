@@ -15,6 +15,7 @@ pub(crate) mod inspector;
 pub(crate) mod invariants;
 pub(crate) mod learn;
 pub mod lesson;
+pub mod logs;
 pub(crate) mod narrator;
 pub(crate) mod palette;
 pub(crate) mod race;

@@ -181,7 +181,8 @@ impl From<ToolRequest> for Command {
             ToolRequest::CloseShare => Self::Show(None),
             ToolRequest::RestoreHomework(json) => Self::HandIn(HandInCommand::Restore(json)),
             ToolRequest::Learn => Self::Learn,
-            ToolRequest::Close => Self::Display(Display::Page),
+            ToolRequest::Close => Self::Select(None),
+            ToolRequest::StopPresenting => Self::Display(Display::Page),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! A headline with its reason, and the time that it takes to read them.
 
-use raftbank_scenario::{Pointer, Target};
+use crate::text::typeset::typeset;
+use raftbank_scenario::{Pointer, Step, Target};
 use raftbank_why::decision::Wording;
 
 /// The real time in which a reader notices a new sentence, and finds what it points at.
@@ -9,11 +10,11 @@ const GLANCE_MS: f64 = 1_000.0;
 /// The real time for a word: 240 words a minute.
 const WORD_MS: f64 = 250.0;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Explanation {
-    /// A decision, the event of a moment, or the result of a step.
+    /// A decision, the event of a moment, the result of a step, or a lesson's statement.
     pub headline: String,
-    /// The cause of that.
+    /// The cause of that. A teacher's lesson may give none.
     pub reason: String,
     /// Its words are in the headline, or else in the reason.
     pub pointer: Option<Pointer>,
@@ -23,6 +24,17 @@ impl From<Wording> for Explanation {
     fn from(Wording { statement, reason, pointer, .. }: Wording) -> Self {
         let pointer = pointer.map(|(words, subject)| Pointer { words, target: subject.into() });
         Self { headline: statement, reason, pointer }
+    }
+}
+
+impl From<&Step> for Explanation {
+    fn from(step: &Step) -> Self {
+        let pointer = step.pointer.as_ref();
+        Self {
+            headline: typeset(&step.sentence),
+            reason: step.reason.as_deref().map(typeset).unwrap_or_default(),
+            pointer: pointer.map(|pointer| Pointer::new(&typeset(&pointer.words), pointer.target)),
+        }
     }
 }
 

@@ -11,6 +11,7 @@ use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Endpoint, Index, MessageId, ServerId, Time};
 use raftbank_bank::client::RequestState;
+use raftbank_scenario::Target;
 use raftbank_sim::check::Property;
 use raftbank_why::Question;
 use std::rc::Rc;
@@ -96,7 +97,7 @@ pub struct Pane {
 }
 
 /// The layout width on a projector. Scaled to 1920 pixels, the smallest text is 27 pixels high.
-const FAR_WIDTH: u32 = 914;
+pub(crate) const FAR_WIDTH: u32 = 914;
 
 impl Pane {
     pub const fn new(width: u32, height: u32) -> Self {
@@ -172,6 +173,8 @@ pub(crate) struct UiState {
     pub pane: Pane,
     pub shows_workspace: bool,
     pub emphasis: Emphasis,
+    /// The thing that the sidebar's sentence points at.
+    pub pointed: Option<Target>,
     /// The size class of the screen.
     pub screen_size: ScreenSize,
     /// The newest block in the inspector; `None` follows the tip.
@@ -191,6 +194,11 @@ pub(crate) struct UiState {
 impl UiState {
     pub(crate) fn diagram(&self) -> DiagramState {
         DiagramState { selection: self.selection, paying: self.paying, pane: self.pane }
+    }
+
+    /// Whether the strip must show the blockchain, because only its cards have what is going on.
+    pub(crate) fn needs_cards(&self) -> bool {
+        self.tampering.is_some() || self.pointed.is_some_and(Target::is_only_on_card)
     }
 
     /// Keeps the layout and clears everything that refers to the run, for when another run is

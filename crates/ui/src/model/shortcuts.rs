@@ -28,13 +28,12 @@ pub(crate) enum Shortcut {
     Select,
     Why,
     Workspace,
-    Log,
+    Events,
     Find,
     /// Shows the list of shortcuts.
     Keys,
-    /// Plays up to the next event on the timeline.
-    PlayToNextMark,
-    BackToMark,
+    NextSlide,
+    PreviousSlide,
     /// Closes the topmost thing that is open: a form, a panel, the selection or the projector.
     Back,
 }
@@ -51,8 +50,8 @@ impl Shortcut {
     /// Whether it is one that presents. The others would take a question off the projector, and a remote
     /// has keys such as `b` and `.` for blanking the screen.
     pub(crate) fn keeps_slide(self) -> bool {
-        use Shortcut::{Back, BackToMark, Faster, PlayOrPause, PlayToNextMark, Slower};
-        matches!(self, PlayOrPause | Slower | Faster | PlayToNextMark | BackToMark | Back)
+        use Shortcut::{Back, Faster, NextSlide, PlayOrPause, PreviousSlide, Slower};
+        matches!(self, PlayOrPause | Slower | Faster | NextSlide | PreviousSlide | Back)
     }
 
     /// Whether the shortcut repeats while its key is held. Toggles and actions on the bank do not.
@@ -122,7 +121,7 @@ pub(crate) const GROUPS: [Group; 4] = [
         rows: &[
             row(&["y"], Shortcut::Why, "Why is it so?"),
             row(&["w"], Shortcut::Workspace, "Open or close the workspace"),
-            row(&["l"], Shortcut::Log, "Open the log"),
+            row(&["l"], Shortcut::Events, "List the events"),
             row(&["/"], Shortcut::Find, "Search commands (also Ctrl+K)"),
             row(&["?"], Shortcut::Keys, "This list"),
             row(&["Escape"], Shortcut::Back, "Back"),
@@ -132,8 +131,12 @@ pub(crate) const GROUPS: [Group; 4] = [
         name: "On a projector",
         on_projector: true,
         rows: &[
-            row(&["ArrowRight", "PageDown"], Shortcut::PlayToNextMark, "Play to the next event"),
-            row(&["ArrowLeft", "PageUp"], Shortcut::BackToMark, "Back"),
+            row(
+                &["ArrowRight", "PageDown"],
+                Shortcut::NextSlide,
+                "Next slide, or play to the next event",
+            ),
+            row(&["ArrowLeft", "PageUp"], Shortcut::PreviousSlide, "Back, or back to the slide"),
         ],
     },
 ];

@@ -1,5 +1,5 @@
-//! The state of the blockchain strip, the row of block cards under the diagram, and the commands
-//! that change it. [`chain_strip`](crate::features::chain_strip) builds and draws the strip.
+//! The state of the strip under the diagram, and the commands that change it. It shows
+//! [the blockchain](crate::features::chain_strip) or [the logs](crate::features::logs).
 
 use super::workspace::heights::Position;
 use raftbank_bank::base::ServerId;
@@ -32,6 +32,8 @@ impl StripState {
 pub(crate) enum StripCommand {
     /// Reports the width and height that the strip shares with the diagram.
     Resize(u32, u32),
+    /// Switches to the logs, or back to the blockchain or the diagram.
+    ShowLogs(bool),
     /// Pages to older or newer blocks.
     Show(Position),
     /// Shows a server's copy of the chain, while tampering.

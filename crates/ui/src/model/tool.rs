@@ -16,6 +16,7 @@ pub enum ToolView {
         /// The URL fragment that encodes the exercise.
         fragment: Rc<str>,
         is_sharing: bool,
+        is_presenting: bool,
     },
     LogViewer,
     Change {
@@ -49,6 +50,7 @@ pub enum ToolRequest {
     Change(Rc<str>),
     PlayLogs(LabStart),
     CloseShare,
+    StopPresenting,
     /// Leaves the tool for the list of lessons.
     Learn,
     /// Leaves the tool for the bank.

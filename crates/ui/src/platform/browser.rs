@@ -170,7 +170,7 @@ pub(crate) fn clock_ms() -> f64 {
 }
 
 /// Returns the root font size as a multiple of 16 pixels. The diagram grows with it.
-pub(crate) fn text_zoom() -> f64 {
+pub fn text_zoom() -> f64 {
     let size = || {
         let root = window().document()?.document_element()?;
         let style = window().get_computed_style(&root).ok()??;
@@ -198,6 +198,15 @@ pub(crate) fn prefers_reduced_motion() -> bool {
 pub fn screen_size(display: Display) -> ScreenSize {
     let is_narrow = display != Display::Page || width_name().as_deref() == Some("narrow");
     if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
+}
+
+pub(crate) fn is_presenting() -> bool {
+    Display::of(&address()) == Display::Lecture
+}
+
+/// Whether a key leads to another slide, so that the focused element must leave it alone.
+pub(crate) fn turns_slides(key: &str) -> bool {
+    matches!(key, "ArrowLeft" | "ArrowRight") && is_presenting()
 }
 
 /// Returns the number of workspace views that fit side by side.
@@ -378,7 +387,7 @@ pub fn focus_on(element: &Element) {
 }
 
 /// Returns the event's target, or its nearest ancestor, that matches a selector.
-pub(crate) fn closest(event: &Event, selector: &str) -> Option<Element> {
+pub fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 

@@ -8,6 +8,8 @@ pub(super) mod compression;
 #[cfg(target_arch = "wasm32")]
 pub mod crash_journal;
 pub(crate) mod deletion;
+#[cfg(target_arch = "wasm32")]
+pub mod listener;
 pub mod screen_size;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod tools;

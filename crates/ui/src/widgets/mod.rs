@@ -16,4 +16,4 @@ mod parts;
 pub use glyph::Glyph;
 pub use icon::Icon;
 #[cfg(target_arch = "wasm32")]
-pub use parts::{choices, close_button, icon_button, suggestion_button};
+pub use parts::{choices, close_button, icon_button, key_button, suggestion_button};

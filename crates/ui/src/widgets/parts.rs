@@ -85,3 +85,13 @@ pub fn choices<T: Copy + PartialEq + 'static>(
         </div>
     }
 }
+
+/// Renders a button of presentation mode, after the cap of its key if it has one.
+pub fn key_button(cap: &'static str, words: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" data-repeats="" {onclick}>
+            if !cap.is_empty() { <kbd aria-hidden="true">{ cap }</kbd> }
+            { words.to_owned() }
+        </button>
+    }
+}

@@ -83,7 +83,7 @@ pub(crate) async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
     page.action("Pay Bob 10").click().await;
     page.region("Payment").appears().await;
     let plant = "document.querySelector('.wallet').style.width = '5rem';
-                 document.querySelector('.guide-reason').style.marginTop = '-3rem'";
+                 document.querySelector('.headline-reason').style.marginTop = '-3rem'";
     page.run(plant, vec![]).await;
     let faults = text_faults(page).await.to_string();
     assert!(faults.contains("clipped: ") && faults.contains("overlap: "), "{faults}");

@@ -53,3 +53,12 @@ fn answers_to_the_text_that_a_lesson_had_in_0_6_0_count_for_the_course() {
     assert_eq!(row.lesson_cell(), "a_third_gets_lost");
     assert_eq!(row.lessons()[0].marks, [Mark::Right]);
 }
+
+#[test]
+fn answers_to_the_figure_8_of_0_8_0_count_for_todays() {
+    let work = of_text(include_str!("figure_8_of_0_8_0.txt"));
+    let class = graded(&homework_link("Alice", vec![work]));
+    let row = &class.rows()[0];
+    assert_eq!(row.lesson_cell(), "old_blocks_do_not_count");
+    assert_eq!(row.lessons()[0].marks, [Mark::Right; 2]);
+}

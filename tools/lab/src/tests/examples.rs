@@ -11,7 +11,7 @@ fn answers(logs: &Logs) -> (String, u64) {
 
 #[test]
 fn the_figures_of_the_paper() {
-    assert_eq!(answers(&Logs::figure_7()), ("S1, S2, S4 and S5".to_owned(), 9));
+    assert_eq!(answers(&Logs::figure_7()), ("Top, (a), (c) and (d)".to_owned(), 9));
     assert_eq!(answers(&Logs::figure_8()), ("S1, S2, S3 and S5".to_owned(), 1));
     let figure_8e = logs("1 2 4; 1 2 4; 1 2 4; 1; 1 3");
     assert_eq!(answers(&figure_8e), ("S1, S2 and S3".to_owned(), 3));

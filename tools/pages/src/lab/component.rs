@@ -3,12 +3,13 @@
 mod givens;
 mod paste;
 mod sidebar;
+mod slide;
 mod table;
 mod votes;
 mod worksheet;
 
 use super::own_logs::{OwnLogs, form_draft, form_text};
-use super::{Caret, Cells, Change, Edit, Lab};
+use super::{Caret, Cells, Change, Direction, Edit, Lab};
 use paste::PasteForm;
 use raftbank_lab::{Logs, Notation, ReadError};
 use raftbank_ui::model::tool::ToolRequest;
@@ -22,6 +23,7 @@ pub(crate) struct Props {
     /// The URL fragment that encodes the exercise.
     pub fragment: Rc<str>,
     pub is_sharing: bool,
+    pub is_presenting: bool,
     pub send: Callback<ToolRequest>,
 }
 
@@ -47,6 +49,8 @@ pub(crate) enum Message {
     Change(Change),
     Edit(Edit),
     Random,
+    /// Goes to the next or the previous slide of a presentation.
+    Turn(Direction),
     /// Opens an exercise or a text that the student has entered before.
     Restore(Rc<str>),
     Delete,
@@ -107,6 +111,7 @@ impl Component for LabPage {
         let enters_logs = matches!(message, Message::Edit(_));
         match message {
             Message::Change(change) => self.change(change),
+            Message::Turn(direction) => self.lab.turn(direction),
             Message::Edit(edit) => self.edit(edit),
             Message::Random => self.change(load(&Logs::random(browser::random()))),
             Message::Restore(draft) => self.restore(&draft),
@@ -172,22 +177,27 @@ impl Component for LabPage {
 
     fn view(&self, context: &Context<Self>) -> Html {
         let link = context.link();
+        let editor = html! {
+            <section class="lab-editor" aria-label="Logs">
+                { self.presets(link) }
+                if let Some(form) = &self.pasted {
+                    { form.view(link) }
+                } else {
+                    { table::view(&self.lab, link) }
+                }
+                { self.saving(link) }
+            </section>
+        };
         html! {
             <>
-                <main class="app tool lab">
-                    <section class="lab-editor" aria-label="Logs">
-                        { self.presets(link) }
-                        if let Some(form) = &self.pasted {
-                            { form.view(link) }
-                        } else {
-                            { table::view(&self.lab, link) }
-                        }
-                        { self.saving(link) }
-                    </section>
-                    <aside class="sidebar" aria-label="Sidebar">
-                        { sidebar::view(self, context) }
-                    </aside>
-                </main>
+                if context.props().is_presenting {
+                    { slide::view(&self.lab, editor, context) }
+                } else {
+                    <main class="app tool lab">
+                        { editor }
+                        <aside class="sidebar" aria-label="Sidebar">{ sidebar::view(self, context) }</aside>
+                    </main>
+                }
                 <worksheet::Worksheet logs={self.lab.logs().cloned()} givens={self.lab.givens.clone()} with_answers={self.prints_answers} />
             </>
         }

@@ -10,6 +10,7 @@ pub(crate) mod component;
 mod edit;
 mod own_logs;
 mod quiz;
+mod slides;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
@@ -17,6 +18,7 @@ pub(crate) use cells::{Cell, Cells};
 pub(crate) use edit::{Caret, Edit, InputKind, Key};
 pub(crate) use quiz::{Choice, Explanation, Quiz, Step};
 use raftbank_lab::Question;
+pub(crate) use slides::Direction;
 
 use raftbank_bank::base::{ServerId, Term};
 use raftbank_input::Fragment;
@@ -67,6 +69,8 @@ pub(crate) enum Change {
     /// Toggles a choice, or explains it if the answer is already checked.
     Choose(usize),
     Check,
+    /// Shows the answer to an audience, and explains the first choice.
+    Reveal,
     TryAgain,
     Step(Option<usize>),
 }
@@ -170,6 +174,7 @@ impl Lab {
             Change::TryAgain => {}
             Change::Choose(choice) => return self.choose(choice),
             Change::Check => return self.explain(self.first_mistake().unwrap_or_default()),
+            Change::Reveal => return self.explain(0),
             Change::Step(step) => return self.step = step,
         }
         self.rebuild_quiz();

@@ -69,7 +69,7 @@ impl LoadedLog {
     }
 }
 
-/// Lays out the servers without their log entries. The cards and the Ledger view show those,
+/// Lays out the servers without their log entries. The cards and the Logs view show those,
 /// because they can mark an entry as unknown.
 fn lay_out(moment: &Moment, pane: Pane) -> ClusterDiagram {
     let mut view = moment.view.clone();

@@ -9,7 +9,7 @@ pub(crate) mod component;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::features::workspace::ledger::role;
+use crate::features::logs::role;
 use crate::model::queries;
 use crate::model::standing::BankChain;
 use crate::model::workspace::requests::{RequestSummary, pending, refused_requests};

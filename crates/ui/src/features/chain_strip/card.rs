@@ -3,7 +3,6 @@
 //! parent hash, nonce and hash.
 
 use super::hash::{ShortHash, target};
-use raftbank_scenario::Target;
 use crate::model::queries::membership::member_lines;
 use crate::model::tamper::{BlockStatus, Tampering};
 use crate::model::workspace::requests::refused;
@@ -11,6 +10,7 @@ use raftbank_bank::bank::{Outcome, RequestId, Transaction, refusals};
 use raftbank_bank::base::{Hash, Index, ServerId, Term, Time};
 use raftbank_bank::chain::{Block, Body, Header};
 use raftbank_bank::server::Server;
+use raftbank_scenario::Target;
 use raftbank_text::capitalize;
 use raftbank_view::ClusterView;
 
@@ -221,11 +221,9 @@ impl BlockCard {
     }
 
     /// Returns the part of this card that shows a target, if one does.
-    pub(super) fn part(&self, target: Target) -> Option<CardPart> {
+    pub(crate) fn part(&self, target: Target) -> Option<CardPart> {
         Some(match target {
-            Target::Block(index, term) if (index.0, term.0) == (self.index, self.term) => {
-                CardPart::Whole
-            }
+            _ if target.is_block(Index(self.index), Term(self.term)) => CardPart::Whole,
             Target::Charges(request) if self.requests.contains(&request) => CardPart::Whole,
             Target::Nonce(index) if index.0 == self.index => CardPart::Nonce,
             Target::Hash(index) if index.0 == self.index => CardPart::Hash,

@@ -1,15 +1,14 @@
 //! Decides how many block cards fit into the blockchain strip under the diagram, and how much each
 //! of them shows. A *chip* is a small button that pages to older or newer blocks.
 
-use raftbank_scenario::Target;
 use crate::model::selection::UiState;
-use crate::platform::address::Display;
+use raftbank_scenario::Target;
 
 /// The width below which there are two cards, as on a phone.
-const NARROW: u32 = 560;
+pub(crate) const NARROW: u32 = 560;
 
 /// The widths in a laptop's strip, and in a phone's, whose chips are in its title.
-const WIDE_WIDTHS: Widths = Widths { card: 192, slim: 96, gap: 16, padding: 32, chip: 36 };
+const WIDE_WIDTHS: Widths = Widths { card: 192, slim: 96, gap: 16, padding: 124, chip: 36 };
 const NARROW_WIDTHS: Widths = Widths { card: 156, slim: 34, gap: 10, padding: 14, chip: 0 };
 
 /// The least heights, for diagram and strip together, that leave room for the strip, for its title
@@ -24,9 +23,6 @@ const HEIGHT_FOR_FORK: u32 = 520;
 const HEIGHT_MIN_WITH_DISKS: u32 = 270;
 const HEIGHT_PER_DISK: u32 = 54;
 
-/// The width at which a projector lays the strip out, before it is scaled to the screen.
-const PROJECTOR_WIDTH: u32 = 842;
-
 /// Widths in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Widths {
@@ -35,7 +31,7 @@ pub(crate) struct Widths {
     pub slim: u32,
     /// The gap before each card.
     pub gap: u32,
-    /// The part of the strip that neither a card nor its gap can use.
+    /// The part of the strip that neither a card nor its gap can use, with the switch to the logs.
     padding: u32,
     /// A chip for older or newer blocks.
     pub chip: u32,
@@ -61,31 +57,21 @@ pub(crate) struct Layout {
 impl Layout {
     /// Lays out the strip in the room that it shares with the diagram. Returns `None` if the diagram needs
     /// all of it. The strip stays for tampering, which is done in it, and for a part of a card that is
-    /// `pointed` at.
-    pub(crate) fn new(
-        state: &UiState,
-        display: Display,
-        pointed: Option<Target>,
-        servers: usize,
-    ) -> Option<Self> {
+    /// pointed at.
+    pub(crate) fn new(state: &UiState, servers: usize) -> Option<Self> {
         let is_tampering = state.tampering.is_some();
-        let (width, height) = match state.strip.room {
-            (width, height) if display == Display::Lecture => {
-                (PROJECTOR_WIDTH, height * PROJECTOR_WIDTH / width.max(1))
-            }
-            room => room,
-        };
+        let (width, height) = state.strip.room;
         let is_narrow = width < NARROW;
         let full_cards_need =
             if is_narrow { HEIGHT_FOR_NARROW_CARDS } else { HEIGHT_FOR_FULL_CARDS };
         let widths = if is_narrow { NARROW_WIDTHS } else { WIDE_WIDTHS };
         let room = width.saturating_sub(widths.padding + widths.chip);
-        let least = match pointed {
+        let least = match state.pointed {
             Some(target) if target.is_only_on_card() => 0,
             Some(Target::Disk(_) | Target::Disks) => {
                 HEIGHT_MIN_WITH_DISKS.max(HEIGHT_PER_DISK * servers as u32)
             }
-            Some(Target::Block(..)) => HEIGHT_MIN_WITH_DISKS,
+            Some(Target::Block(..) | Target::Index(_) | Target::Copy(..)) => HEIGHT_MIN_WITH_DISKS,
             _ => HEIGHT_MIN,
         };
         (is_tampering || height >= least).then(|| Self {
@@ -94,7 +80,12 @@ impl Layout {
             room,
             is_narrow,
             is_low: !is_tampering && height < full_cards_need,
-            has_room_for_fork: !is_narrow && height >= HEIGHT_FOR_FORK,
+            has_room_for_fork: has_room_for_fork(state.strip.room),
         })
     }
+}
+
+/// Whether a strip in this room has its full height, with a row for a fork.
+pub(crate) fn has_room_for_fork((width, height): (u32, u32)) -> bool {
+    width >= NARROW && height >= HEIGHT_FOR_FORK
 }

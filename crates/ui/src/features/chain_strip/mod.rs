@@ -18,13 +18,11 @@ pub(crate) mod layout;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use raftbank_scenario::Target;
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::logs::Logs;
 use crate::model::standing::main_chain::{MainChain, holds};
 use crate::model::tamper::{Tampering, copy};
 use crate::model::workspace::heights::{IndexRange, Position};
-use crate::platform::address::Display;
 use crate::text::prose::{count_in_words, holders, names};
 use card::{BlockCard, CardState};
 use columns::Column;
@@ -33,12 +31,13 @@ use layout::Layout;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::Block;
+use raftbank_scenario::Target;
 use raftbank_sim::sim::history::Branches;
 use raftbank_view::ClusterView;
 use std::ops::Range;
 
-/// The width of the strip's title with its hint, in CSS pixels.
-const TITLE_WIDTH: u32 = 280;
+/// The width of the hint in the strip's title, in CSS pixels.
+const TITLE_WIDTH: u32 = 210;
 
 /// The view model of the strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,20 +87,19 @@ pub(crate) enum MemberBlocks {
 impl Strip {
     /// Builds the strip as it is outside the tour.
     #[cfg(all(test, not(target_arch = "wasm32")))]
-    pub(crate) fn of(branches: &Branches, state: &UiState, display: Display) -> Option<Self> {
-        Self::build(branches, state, display, MemberBlocks::Full, None)
+    pub(crate) fn of(branches: &Branches, state: &UiState) -> Option<Self> {
+        Self::build(branches, state, MemberBlocks::Full)
     }
 
     /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
     pub(crate) fn build(
         branches: &Branches,
         state: &UiState,
-        display: Display,
         members: MemberBlocks,
-        pointed: Option<Target>,
     ) -> Option<Self> {
         let (shown, edit) = (branches.shown(), state.tampering.as_deref());
-        let layout = Layout::new(state, display, pointed, shown.world().nodes().count())?;
+        let pointed = state.pointed;
+        let layout = Layout::new(state, shown.world().nodes().count())?;
         let logs = Logs::with_commits(shown);
         let main = MainChain::of(&logs);
 

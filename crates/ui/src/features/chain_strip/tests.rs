@@ -8,7 +8,6 @@ use super::layout::Layout;
 use crate::features::workspace::testing::{Bank, act, advance, from_history, from_scenario};
 use crate::model::selection::UiState;
 use crate::model::workspace::heights::Position;
-use crate::platform::address::Display;
 use crate::testing::history_of;
 use expect_test::expect;
 use raftbank_bank::base::{Index, Rules, ServerId, Time};
@@ -27,7 +26,7 @@ fn bank() -> Bank {
 }
 
 fn strip(bank: &Bank) -> Strip {
-    Strip::of(bank, &UiState::default(), Display::Page).unwrap()
+    Strip::of(bank, &UiState::default()).unwrap()
 }
 
 fn text(strip: &Strip) -> String {
@@ -130,7 +129,7 @@ fn a_partition_forks_the_chain_and_the_heal_overwrites_the_loser() {
 fn strip_in(bank: &Bank, room: (u32, u32)) -> Strip {
     let mut state = UiState::default();
     state.strip.room = room;
-    Strip::of(bank, &state, Display::Page).unwrap()
+    Strip::of(bank, &state).unwrap()
 }
 
 #[test]
@@ -149,7 +148,8 @@ fn blocks_without_payments_are_slim_so_that_payments_stay_in_view() {
         let cards = strip.cards.iter().zip(&strip.columns);
         cards.map(|(card, column)| (card.index, column.is_slim)).collect()
     };
-    assert_eq!(shown(LAPTOP), [(2, false), (3, true), (4, false), (5, true), (6, false)]);
+    assert_eq!(shown((1072, 764)), [(2, false), (3, true), (4, false), (5, true), (6, false)]);
+    assert_eq!(shown(LAPTOP), [(3, true), (4, false), (5, true), (6, false)]);
     assert_eq!(shown(PHONE), [(4, false), (5, true), (6, false)]);
 }
 
@@ -194,14 +194,14 @@ fn the_chips_page_through_the_whole_chain() {
     }
     let (mut state, mut pages) = (UiState::default(), Vec::new());
     loop {
-        let [older, newer] = Strip::of(&bank, &state, Display::Page).unwrap().chips();
+        let [older, newer] = Strip::of(&bank, &state).unwrap().chips();
         pages.push([&older, &newer].map(|chip| chip.clone().unwrap_or_default().0).join("|"));
         let Some((_, position)) = older else { break };
         state.strip.position = position.unwrap();
     }
-    assert_eq!(pages, ["1–6|", "1–2|7–10", "|6–10"]);
+    assert_eq!(pages, ["1–6|", "1–2|7–10", "|5–10"]);
     state.strip.position = Position::Newest;
-    assert_eq!(Strip::of(&bank, &state, Display::Page).unwrap().indexes.last, 10);
+    assert_eq!(Strip::of(&bank, &state).unwrap().indexes.last, 10);
 }
 
 /// The checker's record of commits is the ground truth.
@@ -244,12 +244,12 @@ fn the_layout_drops_parts_as_the_room_shrinks() {
     let layout = |room| {
         let mut state = UiState::default();
         state.strip.room = room;
-        let layout = Layout::new(&state, Display::Page, None, 5)?;
+        let layout = Layout::new(&state, 5)?;
         Some((layout.cards, layout.is_narrow, layout.is_low, layout.has_room_for_fork))
     };
-    assert_eq!(layout((1552, 944)), Some((7, false, false, true)), "1920 by 1080");
-    assert_eq!(layout((944, 584)), Some((4, false, false, true)), "1280 by 720");
-    assert_eq!(layout((944, 288)), Some((4, false, true, false)), "with the workspace");
+    assert_eq!(layout((1552, 944)), Some((6, false, false, true)), "1920 by 1080");
+    assert_eq!(layout((944, 584)), Some((3, false, false, true)), "1280 by 720");
+    assert_eq!(layout((944, 288)), Some((3, false, true, false)), "with the workspace");
     assert_eq!(layout((820, 616)), Some((3, false, false, true)), "a tablet");
     assert_eq!(layout((390, 536)), Some((2, true, false, false)), "a phone");
     assert_eq!(layout((300, 150)), None, "a small embed");

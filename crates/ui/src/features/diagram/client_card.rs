@@ -143,6 +143,9 @@ pub(crate) fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
         let font_size = 13.0_f64.min((right - x + 4.0) / tight_width(&words, 1.0)).max(TEXT_MIN);
         svg += &text(line.class(), Point::new(x, y), font_size, &words);
     }
+    if mark.is_pointed {
+        svg += &super::pointer::around(Rect::new(0.0, 0.0, card.width, card.height));
+    }
     if mark.differs {
         svg += &difference_badge(Point::new(card.width - 2.0, 2.0));
     }

@@ -63,10 +63,10 @@ pub(crate) use placement::Placement;
 pub(crate) use sizes::Sizes;
 
 use crate::features::clients::Line;
-use raftbank_scenario::Target;
 use crate::model::queries::Condition;
 use geometry::Rect;
 use raftbank_bank::base::{ClientId, Index, ServerId};
+use raftbank_scenario::Target;
 
 /// The static part of the diagram: everything except messages and timers.
 ///

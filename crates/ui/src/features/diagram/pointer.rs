@@ -6,10 +6,10 @@ use super::layout::{Spot, disk};
 use super::sizes::{DISC, LEADER};
 use super::text_width::tight_width;
 use super::{BlockState, ClusterDiagram, ServerMark};
-use raftbank_scenario::Target;
 use crate::model::queries::Condition;
 use crate::text::decimal::tenths;
 use raftbank_bank::base::{Index, Term};
+use raftbank_scenario::Target;
 
 /// The distance between a thing and its ring, in pixels.
 const GAP: f64 = 2.0;
@@ -41,7 +41,7 @@ impl ClusterDiagram {
         let is_leader = server.condition == Condition::Leader;
         let disk = disk(Spot { at: Point::default(), up }, sizes);
         let is_whole = match target {
-            Target::Server(id) => id == server.id,
+            Target::Server(id) | Target::NextIndex(id) => id == server.id,
             Target::Leader => is_leader,
             Target::Followers => server.condition.is_up() && !is_leader,
             // Even the smallest servers may leave no room for their disks.
@@ -61,6 +61,7 @@ impl ClusterDiagram {
             slot.map(|slot| around(block_box(&disk, slot, sizes)))
         };
         let part = match target {
+            Target::Index(index) => around_block(index, None),
             Target::Block(index, term) => around_block(index, Some(term)),
             Target::Copy(id, index) if id == server.id => around_block(index, None),
             Target::Term => self.has_pointed_term(server).then(|| self.term_label(server)),
@@ -85,7 +86,7 @@ impl ClusterDiagram {
     }
 }
 
-fn around(thing: Rect) -> String {
+pub(super) fn around(thing: Rect) -> String {
     ring(thing.grown(GAP, GAP), 6.0, "")
 }
 

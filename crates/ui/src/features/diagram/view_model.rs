@@ -13,13 +13,13 @@ use super::{
     ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, PageContext, SerialNumbers,
     ServerMark, Tone,
 };
-use raftbank_scenario::Target;
 use crate::model::queries::Condition;
 use crate::model::queries::membership::member_kind;
 use crate::model::selection::{DiagramState, Selection};
 use raftbank_bank::base::Index;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_raft::Role;
+use raftbank_scenario::Target;
 use raftbank_sim::sim::Simulation;
 use raftbank_view::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_why::server_state::ServerStatus;

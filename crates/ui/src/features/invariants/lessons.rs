@@ -10,10 +10,9 @@ use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::race::RaceOptions;
 use crate::features::race::branches::RaceView;
 use crate::features::race::watch::Watch;
+use crate::features::workspace::chain;
 use crate::features::workspace::testing::{Bank, from_history};
-use crate::features::workspace::{chain, ledger};
 use crate::model::selection::UiState;
-use crate::model::workspace::heights::BlocksPane;
 use crate::testing::history_of;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Endpoint, Set};
@@ -116,10 +115,7 @@ impl Evidence {
             page.diagram.servers.iter().flat_map(|server| &server.blocks).map(|block| block.height),
         );
         match view {
-            Some(View::Ledger) => {
-                self.blocks
-                    .extend(ledger::ledger(bank, BlocksPane::default(), None).heights.iter());
-            }
+            Some(View::Logs) => self.blocks.extend(1..=page.logs.indexes.newest),
             Some(View::Chain) => {
                 let rows = chain::chain(bank, &UiState::default()).rows;
                 for block in rows.iter().flat_map(|row| &row.blocks) {
@@ -193,11 +189,12 @@ impl Evidence {
             words.iter().any(|word| word.ends_with("Index") || word.ends_with("Term"));
         for (position, word) in words.iter().enumerate() {
             let before = words[..position].last().map_or(String::new(), |word| word.to_lowercase());
+            let is_second_term = position >= 3 && words[position - 3] == "terms";
             let is_second_of_blocks =
                 position >= 3 && words[position - 3].eq_ignore_ascii_case("blocks");
             let number = word.replace(',', "").parse::<u64>();
             let is_true = match (before.as_str(), number) {
-                _ if ["nextIndex", "matchIndex"].contains(word) => view == Some(View::Ledger),
+                _ if ["nextIndex", "matchIndex"].contains(word) => view == Some(View::Logs),
                 _ if !word.starts_with(|letter: char| letter.is_ascii_digit()) => true,
                 _ if before == "figure" || derived.contains(word) => true,
                 _ if word.len() == 6 && word.chars().all(|letter| letter.is_ascii_hexdigit()) => {
@@ -205,7 +202,8 @@ impl Evidence {
                 }
                 ("block" | "blocks", Ok(index)) => self.blocks.contains(&index),
                 ("and" | "to", Ok(index)) if is_second_of_blocks => self.blocks.contains(&index),
-                ("term", Ok(term)) => term <= self.newest_term,
+                ("and", Ok(term)) if is_second_term => term <= self.newest_term,
+                ("term" | "terms", Ok(term)) => term <= self.newest_term,
                 // A variable's value is an index or a term.
                 (_, Ok(number)) => {
                     self.numbers.contains(&number)
@@ -242,7 +240,7 @@ fn faults(entry: &'static Entry, text: &str) -> Vec<String> {
     let checked = (1..).zip(lesson.steps()).filter_map(|(number, shown)| {
         let (step, question) = (shown.step, shown.step.question.as_ref());
         let texts =
-            [Some(&step.sentence), step.caption.as_ref(), question.map(|question| &question.text)];
+            [Some(&step.sentence), step.reason.as_ref(), question.map(|question| &question.text)];
         let result = Evidence::of(&shown, is_about_raft).and_then(|evidence| {
             let mut texts = texts.into_iter().flatten();
             texts.try_for_each(|text| evidence.check(&prose::plain(text), shown.step.view, derived))
@@ -262,7 +260,7 @@ fn every_step_shows_what_its_sentence_names() {
 #[test]
 fn each_planted_contradiction_is_found() {
     for (name, right, wrong, complaint) in [
-        ("what_a_hash_holds_together", "starts with 000fc0", "starts with 000fc1", "000fc1"),
+        ("what_a_hash_holds_together", "000fc0", "000fc1", "000fc1"),
         ("what_a_hash_holds_together", "  show chain\n", "", "0005fd"),
         ("nonce_and_difficulty", "  show chain\n", "", "nonce 4,370"),
         ("repairing_a_chain", "  show ledger\n", "", "nextIndex"),

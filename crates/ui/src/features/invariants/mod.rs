@@ -20,13 +20,12 @@ use crate::features::balances::{Balance, ServerBalances};
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Line;
 use crate::features::diagram::{ClusterDiagram, Motion, PageContext};
+use crate::features::logs::{LogRows, Options};
 use crate::features::timeline::{TimelineBar, Track};
 use crate::features::tracker::{Follower, RowState, Tracker};
-use crate::features::workspace::ledger::{Ledger, ledger};
 use crate::model::selection::{Emphasis, Pane, UiState};
 use crate::model::standing::{Claim, Headline};
 use crate::model::workspace::heights::BlocksPane;
-use crate::platform::address::Display;
 use raftbank_bank::base::Rules;
 use raftbank_sim::sim::history::{Branches, History};
 use raftbank_sim::sim::{World, swarm};
@@ -44,7 +43,7 @@ struct Page {
     diagram: ClusterDiagram,
     motion: Motion,
     strip: Strip,
-    ledger: Rc<Ledger>,
+    logs: Rc<LogRows>,
     track: Track,
 }
 
@@ -70,8 +69,12 @@ impl Page {
                 .collect(),
             motion: Motion::of(bank.shown(), &diagram),
             diagram,
-            strip: Strip::of(bank, &state, Display::Page).expect("there is room"),
-            ledger: ledger(bank, BlocksPane::default(), None).with_spotlight(emphasis).into(),
+            strip: Strip::of(bank, &state).expect("there is room"),
+            logs: LogRows::of(
+                bank.shown(),
+                &Options { highlighted: emphasis.highlighted.clone(), ..Options::default() },
+            )
+            .into(),
             track: TimelineBar::of(bank, None).track,
         }
     }

@@ -139,31 +139,26 @@ fn message_labels(page: &Page) -> Checked {
     Ok(())
 }
 
-/// Checks that the Ledger writes the members into each configuration block, and counts both
-/// majorities while a leader needs them.
+/// Checks that the logs name the members of each configuration block, and count both majorities while
+/// a leader needs them.
 fn members(world: &World, page: &Page) -> Checked {
-    for ((id, _), line) in page.ledger.logs.iter().zip(&page.ledger.lines[1..]) {
-        for (index, cell) in &line.cells {
-            let block = world.server(*id).and_then(|server| server.block_at(Index(*index)));
+    for row in &page.logs.rows {
+        // A block that a snapshot has replaced has no content to show.
+        for cell in row.cells.iter().filter(|cell| cell.term.is_some()) {
+            let block =
+                world.server(row.server).and_then(|server| server.block_at(Index(cell.index)));
             let Some(members) = block.and_then(|block| block.body().membership.as_ref()) else {
                 continue;
             };
-            let Some((_, written)) = cell.split_once("class=\"members\"") else {
-                // A block that a snapshot has replaced has no content to show.
-                require!(
-                    cell.contains("in its snapshot"),
-                    "members of block {index} on {id}: {cell}"
-                );
-                continue;
-            };
+            let (_, written) = cell.description.split_once(':').unwrap();
             for (other, _) in world.nodes() {
                 let is_listed = written.contains(&other.to_string());
-                require!(is_listed == members.contains(other), "members, about {other}: {cell}");
+                require!(is_listed == members.contains(other), "members, about {other}: {cell:?}");
             }
         }
     }
     let needs_two = world.leaders().any(|leader| leader.raft().membership().is_joint());
-    let shown = &page.ledger.majorities;
+    let shown = &page.logs.majorities;
     require!(shown.is_some() == needs_two, "majorities: {shown:?}");
     Ok(())
 }

@@ -1,5 +1,5 @@
 //! The page's invariants about the subject of a lesson's step: while its sentence is read, the
-//! pictures show what it speaks of, and the Ledger highlights the same servers as the diagram.
+//! pictures show what it speaks of, and the logs highlight the same servers as the diagram.
 
 use super::checks::{Checked, require};
 use super::lessons::replay;
@@ -7,11 +7,9 @@ use super::{Page, network};
 use crate::features::diagram::PageContext;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::step_view::serial_numbers;
-use crate::features::workspace::ledger::ledger;
 use crate::features::workspace::testing::Bank;
 use crate::model::queries::Condition;
 use crate::model::selection::Emphasis;
-use crate::model::workspace::heights::BlocksPane;
 use raftbank_scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank_scenario::{Scenario, View, prepare_lesson_exactly, prose};
 use std::rc::Rc;
@@ -39,7 +37,7 @@ fn readings(entry: &'static Entry, text: &str) -> Vec<Reading> {
             PageContext { serial_numbers: serial_numbers(&player), ..PageContext::default() };
         let bank = replay(&shown, shown.step.from);
         let page = Page::in_lesson(&bank, &emphasis, context);
-        Reading { sentence: prose::plain(&shown.step.sentence), view: shown.step.view, bank, page }
+        Reading { sentence: prose::plain(&shown.step.text()), view: shown.step.view, bank, page }
     });
     readings.collect()
 }
@@ -48,11 +46,11 @@ impl Reading {
     fn check(&self) -> Checked {
         let Self { sentence, view, bank, page } = self;
         network::all(bank.shown().world(), page)?;
-        let (servers, has_ledger) = (&page.diagram.servers, *view == Some(View::Ledger));
-        let mut rows = servers.iter().zip(&page.ledger.lines[1..]);
+        let (servers, has_logs) = (&page.diagram.servers, *view == Some(View::Logs));
+        let mut rows = servers.iter().zip(&page.logs.rows);
         require!(
-            !has_ledger || rows.all(|(server, row)| server.is_dimmed == row.is_dimmed),
-            "spotlight: the Ledger and the diagram differ"
+            !has_logs || rows.all(|(server, row)| server.is_dimmed == row.is_dimmed),
+            "spotlight: the logs and the diagram differ"
         );
 
         // Some words promise something in the picture.
@@ -70,7 +68,7 @@ impl Reading {
         );
         let is_whole = page.diagram.groups.len() == 1;
         require!(!sentence.contains("has healed") || is_whole, "the network has not healed");
-        let has_majorities = has_ledger && page.ledger.majorities.is_some();
+        let has_majorities = has_logs && page.logs.majorities.is_some();
         let needs_two =
             ["need both majorities", "both the old and the new", "the old members, too"];
         require!(
@@ -119,8 +117,13 @@ fn each_planted_miss_in_a_text_is_found() {
         // An author's own `expect` lines would catch some of these first.
         let entry = find(name).unwrap();
         let text = entry.text().replace(right, wrong);
-        let unchecked = ["expect", "predict", "answer", "because"];
-        let is_kept = |line: &&str| !unchecked.iter().any(|word| line.trim().starts_with(word));
+        let unchecked = ["expect", "predict", "answer", "point"];
+        let mut is_in_question = false;
+        let is_kept = |line: &&str| {
+            let word = line.split_whitespace().next().unwrap_or_default();
+            is_in_question = (is_in_question || word == "predict") && word != "step";
+            !(unchecked.contains(&word) || (is_in_question && word == "because"))
+        };
         let text = text.lines().filter(is_kept).collect::<Vec<_>>().join("\n");
         let faults: Vec<_> =
             readings(entry, &text).iter().filter_map(|step| step.check().err()).collect();
@@ -141,24 +144,12 @@ fn each_planted_miss_in_a_picture_is_found() {
             page.diagram.servers[0].caption.as_mut().unwrap().words =
                 "leader, reaches 2 of 5".into();
         }),
-        ("old_blocks_do_not_count", 1, "spotlight", |page| {
-            page.diagram.servers[0].is_dimmed = false
-        }),
+        ("who_may_lead", 1, "spotlight", |page| page.diagram.servers[0].is_dimmed = true),
     ];
     for (name, step, complaint, plant) in plants {
         let entry = find(name).unwrap();
         let mut reading = readings(entry, entry.text()).swap_remove(step);
         plant(&mut reading.page);
         assert!(reading.check().is_err_and(|fault| fault.starts_with(complaint)), "{complaint}");
-    }
-}
-
-#[test]
-fn the_ledger_fits_the_newest_configuration_blocks_into_any_pane() {
-    let entry = find("changing_the_members").unwrap();
-    let bank = readings(entry, entry.text()).pop().unwrap().bank;
-    for (size, first) in [((896, 200), 1), ((344, 300), 3), ((200, 300), 4)] {
-        let heights = ledger(&bank, BlocksPane { size, ..BlocksPane::default() }, None).heights;
-        assert_eq!((heights.first, heights.last), (first, 4), "{size:?}");
     }
 }

@@ -20,13 +20,8 @@ pub(crate) fn body(page: &LessonPage, marking: Option<&Marking>, send: &Callback
                     <p class="feedback"><span>{ text }</span></p>
                 }
                 { prompt(page.tour.prompt.as_ref(), send) }
-                if let Some((question, options)) = &page.question {
-                    <p class="ask" id="question">{ question }</p>
-                    <ul class="answer-options" aria-labelledby="question">
-                        { for options.iter().enumerate().map(|(position, option)| answer_button(position, option, send)) }
-                    </ul>
-                }
-                if let Some((verdict, text)) = &page.explanation {
+                <>{ for page.question.iter().map(|asked| question(asked, send)) }</>
+                if let Some((verdict, text)) = &page.verdict {
                     { led_in(verdict.map_or("", AnswerVerdict::as_str), *verdict == Some(AnswerVerdict::Right), text) }
                 }
                 { marking }
@@ -72,6 +67,21 @@ pub(crate) fn body(page: &LessonPage, marking: Option<&Marking>, send: &Callback
                 { note(&page.note) }
             </>
         },
+    }
+}
+
+/// Renders a question, and its options as buttons.
+pub(crate) fn question(
+    (text, options): &(String, Vec<AnswerOption>),
+    send: &Callback<Command>,
+) -> Html {
+    html! {
+        <>
+            <p class="ask" id="question">{ text }</p>
+            <ul class="answer-options" aria-labelledby="question">
+                { for options.iter().enumerate().map(|(position, option)| answer_button(position, option, send)) }
+            </ul>
+        </>
     }
 }
 

@@ -8,6 +8,7 @@ use crate::features::sidebar::{
     Tone,
 };
 use crate::model::command::{Command, LessonCommand};
+use crate::model::explanation::Explanation;
 use crate::model::queries::rules;
 use crate::model::selection::Panel;
 use crate::text::typeset::typeset;
@@ -53,15 +54,16 @@ impl LessonPlayer {
     }
 }
 
-/// Builds the projector's version, in which a step has a short caption and no buttons.
+/// Builds the projector's version, in which a step's caption replaces its sentence.
 pub(crate) fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<LessonPage> {
     let mut page = narration(player, simulation)?;
     if let LessonPage::Step(step) = &mut page {
         if let Some(caption) = player.step().and_then(|step| step.caption.as_ref()) {
-            step.headline = typeset(caption);
+            let Explanation { headline, reason, pointer } = &mut step.explanation;
+            *headline = typeset(caption);
+            pointer.take_if(|pointer| pointer.split(headline).or(pointer.split(reason)).is_none());
         }
         step.tour.feedback = tour::feedback(player, simulation.world());
-        step.footer = Footer::default();
     }
     Some(page)
 }
@@ -81,11 +83,11 @@ fn of_step(player: &LessonPlayer, step: &Step) -> StepPage {
     let back = can_go_back.then(|| lesson_button("Back", ButtonStyle::Button, LessonCommand::Back));
     StepPage {
         title: Title::new(Tone::Name, typeset(player.prepared().title())),
-        headline: typeset(&step.sentence),
+        explanation: step.into(),
         question: question.map(|question| with_options(player, question)),
-        explanation: question
+        verdict: question
             .filter(|_| is_explained)
-            .map(|question| explanation(question, player.chosen())),
+            .map(|question| verdict(question, player.chosen())),
         footer: Footer {
             steps: Some((player.step_index(), player.prepared().step_count())),
             buttons: back.into_iter().chain([next]).collect(),
@@ -125,7 +127,10 @@ fn with_options(player: &LessonPlayer, question: &Question) -> (String, Vec<Answ
 
 /// Returns the verdict on the chosen answer and its explanation. A skipped question gets no
 /// verdict, and the explanation of the right answer.
-fn explanation(question: &Question, chosen: Option<usize>) -> (Option<AnswerVerdict>, String) {
+pub(crate) fn verdict(
+    question: &Question,
+    chosen: Option<usize>,
+) -> (Option<AnswerVerdict>, String) {
     let verdict = chosen.map(|chosen| {
         if chosen == question.right { AnswerVerdict::Right } else { AnswerVerdict::Wrong }
     });
@@ -180,7 +185,7 @@ fn detour(player: &LessonPlayer) -> Option<Suggestion> {
     Some(Suggestion::new(Icon::Learn, format!("Optional: {}", typeset(lesson.title)), "", open))
 }
 
-pub(super) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> {
+pub(crate) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> {
     let lesson = player.lesson().and_then(onward::next)?;
     let name = format!("Next: {}", typeset(lesson.title));
     Some(FooterButton::new(name, ButtonStyle::Main, Command::OpenLesson(lesson.name)))

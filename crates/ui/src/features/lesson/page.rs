@@ -4,7 +4,7 @@ use crate::features::sidebar::{
     AnswerOption, AnswerVerdict, Footer, FooterButton, Offer, Suggestion, Title, Tone,
 };
 use crate::model::command::Command;
-use raftbank_scenario::Pointer;
+use crate::model::explanation::Explanation;
 use raftbank_bank::base::{Endpoint, Rule, ServerId};
 
 /// One page of a lesson.
@@ -18,11 +18,11 @@ pub(crate) enum LessonPage {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct StepPage {
     pub title: Title,
-    pub headline: String,
+    pub explanation: Explanation,
     /// The question and its possible answers.
     pub question: Option<(String, Vec<AnswerOption>)>,
     /// The verdict on the answer, unless the question was skipped, and the reason for it.
-    pub explanation: Option<(Option<AnswerVerdict>, String)>,
+    pub verdict: Option<(Option<AnswerVerdict>, String)>,
     /// The servers and clients to highlight in the diagram.
     pub spotlight: Vec<Endpoint>,
     pub tour: TourGuidance,
@@ -36,8 +36,6 @@ pub(crate) struct TourGuidance {
     pub feedback: Option<String>,
     /// The move that the step is waiting for.
     pub prompt: Option<FooterButton>,
-    /// The words of the step's text that point at something.
-    pub pointer: Option<Pointer>,
     pub has_tracker: bool,
     /// Whether terms, and hashes, are hidden because the tour has not introduced them yet.
     pub hides_terms: bool,

@@ -19,7 +19,6 @@ use super::challenge_progress::ChallengeProgress;
 use super::moves::{Move, moves};
 use super::tour::{self, TourProgress};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
-use crate::model::workspace::Tab;
 use raftbank_bank::base::{Hash, Span};
 use raftbank_scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
 use raftbank_scenario::{
@@ -284,13 +283,11 @@ impl LessonPlayer {
         if self.is_away { None } else { self.lesson_step() }
     }
 
-    /// Returns the view that this step shows, if it is a tab of the workspace.
-    pub(crate) fn view(&self) -> Option<Tab> {
-        match self.step_view()? {
-            View::Ledger => Some(Tab::Ledger),
-            View::Chain => Some(Tab::Chain),
-            _ => None,
-        }
+    /// Whether the step has the logs as its picture. They stay while the reader experiments, and for
+    /// the summary after such a step.
+    pub(crate) fn is_about_logs(&self) -> bool {
+        let last = || self.prepared.steps().last().filter(|_| !self.is_challenged());
+        self.lesson_step().or_else(last).is_some_and(|shown| shown.step.view == Some(View::Logs))
     }
 
     /// Returns the matching entry of the built-in course, if there is one.

@@ -4,16 +4,16 @@
 use super::player::LessonPlayer;
 use crate::features::diagram::SerialNumbers;
 use crate::model::workspace::{OpenViews, Tab};
-use crate::platform::screen_size::ScreenSize;
-use raftbank_sim::sim::Action;
+use raftbank_bank::base::ClientId;
+use raftbank_scenario::{LessonStep, Target};
 
 /// Decides where the diagram shows serial numbers. Requests have theirs throughout a lesson about
 /// them. The servers' sessions wait for a sentence on them, so that they give away no answer.
 pub(crate) fn serial_numbers(player: &LessonPlayer) -> SerialNumbers {
-    let mentions = |text: &str| text.contains("serial number");
-    if player.shown_step().is_some_and(|shown| mentions(&shown.step.sentence)) {
+    const WORDS: &str = "serial number";
+    if step_names(player, &[WORDS]) {
         SerialNumbers::Everywhere
-    } else if player.prepared().know().is_some_and(mentions) {
+    } else if player.prepared().know().is_some_and(|know| know.contains(WORDS)) {
         SerialNumbers::OnRequests
     } else {
         SerialNumbers::Hidden
@@ -29,25 +29,32 @@ pub(crate) fn names_mining(player: &LessonPlayer) -> bool {
     step_names(player, &["Mining", "mining", "starts an empty block"])
 }
 
-/// Returns the view of the workspace that the step opens.
-///
-/// On a narrow screen a view takes the diagram's place, and with it the messages, the votes and the
-/// partitions. In a lesson about Raft alone the disks show the logs too, so the diagram stays
-/// unless the step needs what only the Ledger has.
-pub(crate) fn workspace_view(player: &LessonPlayer, size: ScreenSize) -> Option<Tab> {
-    let view = player.view()?;
-    let mut actions = player.playback().run.actions.iter();
-    let has_members = actions.any(|stamped| matches!(stamped.action, Action::Members { .. }));
-    let names_variable = step_names(player, &["nextIndex", "matchIndex", "commitIndex"]);
-    let diagram_suffices =
-        view == Tab::Ledger && player.is_about_raft() && !has_members && !names_variable;
-    (size == ScreenSize::Wide || !diagram_suffices).then_some(view)
+/// Whether the step is about the leader's nextIndex or matchIndex.
+pub(crate) fn names_progress(player: &LessonPlayer) -> bool {
+    matches!(target(player), Some(Target::NextIndex(_)))
+        || step_names(player, &["nextIndex", "matchIndex"])
+}
+
+pub(crate) fn names_client(player: &LessonPlayer) -> bool {
+    let text = text(player);
+    let mut words = text.split(|letter: char| !letter.is_alphabetic());
+    matches!(target(player), Some(Target::Balance(_)))
+        || words.any(|word| word.parse::<ClientId>().is_ok())
+}
+
+fn target(player: &LessonPlayer) -> Option<Target> {
+    Some(player.shown_step()?.step.pointer.as_ref()?.target)
+}
+
+/// Returns the step's statement, its reason and its question.
+fn text(player: &LessonPlayer) -> String {
+    let Some(LessonStep { step, .. }) = player.shown_step() else { return String::new() };
+    step.question.iter().fold(step.text(), |text, question| format!("{text} {}", question.text))
 }
 
 fn step_names(player: &LessonPlayer, phrases: &[&str]) -> bool {
-    player
-        .shown_step()
-        .is_some_and(|shown| phrases.iter().any(|phrase| shown.step.sentence.contains(phrase)))
+    let text = text(player);
+    phrases.iter().any(|phrase| text.contains(phrase))
 }
 
 /// The changes that a lesson has made to the workspace.
@@ -129,7 +136,7 @@ mod tests {
     #[test]
     fn a_view_is_open_for_its_step_only() {
         let mut page = Page::new(false);
-        assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger]);
+        assert_eq!(page.at(Some((0, Tab::Logs))), [Tab::Logs]);
         assert_eq!(page.at(Some((1, Tab::Chain))), [Tab::Chain]);
         assert_eq!(page.at(None), []);
         assert_eq!(page.2.names(), "charts");
@@ -138,21 +145,21 @@ mod tests {
     #[test]
     fn a_workspace_that_the_visitor_opened_stays_open() {
         let mut page = Page::new(true);
-        assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger, Tab::Charts]);
+        assert_eq!(page.at(Some((0, Tab::Logs))), [Tab::Logs, Tab::Charts]);
         assert_eq!(page.at(None), [Tab::Charts]);
 
         let mut page = Page::new(false);
-        page.at(Some((0, Tab::Ledger)));
-        page.2.toggle(Tab::Log);
-        assert_eq!(page.at(None), [Tab::Ledger, Tab::Log]);
+        page.at(Some((0, Tab::Logs)));
+        page.2.toggle(Tab::Events);
+        assert_eq!(page.at(None), [Tab::Logs, Tab::Events]);
     }
 
     #[test]
     fn a_view_that_the_visitor_closed_stays_closed_until_the_next_step() {
         let mut page = Page::new(false);
-        page.at(Some((0, Tab::Ledger)));
+        page.at(Some((0, Tab::Logs)));
         page.1 = false;
-        assert_eq!(page.at(Some((0, Tab::Ledger))), []);
-        assert_eq!(page.at(Some((1, Tab::Ledger))), [Tab::Ledger]);
+        assert_eq!(page.at(Some((0, Tab::Logs))), []);
+        assert_eq!(page.at(Some((1, Tab::Logs))), [Tab::Logs]);
     }
 }

@@ -4,9 +4,9 @@ use super::page::{ChallengePage, LessonPage, StepPage, SummaryPage};
 use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
 use crate::features::sidebar::{AnswerState, AnswerVerdict, Footer, Tone};
-use crate::model::workspace::Tab;
 use crate::testing::end_of;
 use raftbank_bank::base::{Rule, Span};
+use raftbank_scenario::View;
 use raftbank_scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action,
     prepare_lesson_exactly,
@@ -53,7 +53,7 @@ fn a_lesson_is_read_step_by_step() {
     let steps = player.playback().steps.clone();
     let one = narration(&player).into_step();
     assert_eq!(
-        (one.title.text.as_str(), one.headline.as_str(), one.spotlight.len()),
+        (one.title.text.as_str(), one.explanation.headline.as_str(), one.spotlight.len()),
         ("A name", "One.", 2)
     );
     assert_eq!(buttons(&one.footer), ["Next"]);
@@ -76,10 +76,10 @@ fn a_lesson_is_read_step_by_step() {
     assert_eq!(player.answer(0), PlaybackRequest::Play, "an answer lets time pass");
     assert_eq!(player.answer(1), PlaybackRequest::Stay);
     assert_eq!(player.chosen(), Some(0), "the first answer stands");
-    assert_eq!(narration(&player).into_step().explanation, None, "it is not decided yet");
+    assert_eq!(narration(&player).into_step().verdict, None, "it is not decided yet");
     assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay);
     let two = narration(&player).into_step();
-    assert_eq!(two.explanation, Some((Some(AnswerVerdict::Wrong), "S1 is down.".to_owned())));
+    assert_eq!(two.verdict, Some((Some(AnswerVerdict::Wrong), "S1 is down.".to_owned())));
     assert_eq!(two.question.as_ref().expect("it asked").1[1].state, AnswerState::Right);
     assert_eq!(buttons(&two.footer), ["Back", "Next"]);
 
@@ -125,10 +125,10 @@ fn next_and_back_cross_from_one_run_into_the_other() {
         (
             narration(player).into_step().footer.steps,
             player.playback().run.config.rules.all_on(),
-            player.view(),
+            player.step_view(),
         )
     };
-    assert_eq!(state(&player), (Some((0, 2)), false, Some(Tab::Chain)));
+    assert_eq!(state(&player), (Some((0, 2)), false, Some(View::Chain)));
     assert_eq!(
         (player.proceed(), player.on_stop_reached()),
         (PlaybackRequest::Play, PlaybackRequest::Rush)
@@ -137,7 +137,7 @@ fn next_and_back_cross_from_one_run_into_the_other() {
     assert_eq!(state(&player), (Some((1, 2)), true, None));
     let simulation = world_at(&player, player.from());
     assert_eq!(player.back(&simulation), PlaybackRequest::From(runs[0].steps[0].from));
-    assert_eq!(state(&player), (Some((0, 2)), false, Some(Tab::Chain)));
+    assert_eq!(state(&player), (Some((0, 2)), false, Some(View::Chain)));
 }
 
 #[test]
@@ -174,8 +174,8 @@ fn a_projector_shows_a_few_words() {
     let simulation = world_at(&player, player.from());
     let narration = narration::caption(&player, &simulation).unwrap().into_step();
     assert_eq!(
-        (narration.headline.as_str(), narration.spotlight.len(), buttons(&narration.footer).len()),
-        ("A few words.", 2, 0)
+        (narration.explanation.headline.as_str(), narration.spotlight.len()),
+        ("A few words.", 2)
     );
 }
 

@@ -7,8 +7,9 @@ use raftbank_scenario::library::{Chapter, Entry};
 
 /// The lessons and challenges about Raft alone that are outside the chapter on elections. They are
 /// about elections, terms, log matching or membership, and some compare the terms of blocks.
-const ABOUT_RAFT: [&str; 32] = [
+const ABOUT_RAFT: [&str; 33] = [
     "repairing_a_chain",
+    "logs_that_differ",
     "old_blocks_do_not_count",
     "late_messages",
     "a_one_way_link",

@@ -44,7 +44,7 @@ pub(crate) fn NarrationView(props: &Props) -> Html {
     let Props { narration, decisions, marking, other_student, is_narrow, children, send } = props;
     // In a low window, what follows an answer is below the options, out of view. The next step
     // begins at the top again.
-    let is_explained = narration.step().is_some_and(|step| step.explanation.is_some());
+    let is_explained = narration.step().is_some_and(|step| step.verdict.is_some());
     let is_reminder = marking.as_ref().is_some_and(|marking| marking.is_reminder);
     use_effect_with((is_explained, is_reminder), |&(is_explained, is_reminder)| {
         if is_explained || is_reminder {
@@ -82,8 +82,10 @@ pub(crate) fn NarrationView(props: &Props) -> Html {
                 { decision::current(current, send) }
             } else if let Narration::Bank(bank) = &**narration {
                 { headline_with_why(headline, &bank.why, bank.news.as_deref(), send) }
+            } else if let Some(step) = narration.step() {
+                { component::explained(&step.explanation) }
             } else {
-                { component::pointing_headline(headline, narration.step().and_then(|step| step.tour.pointer.as_ref())) }
+                { component::pointing_headline(headline, None) }
             }
             { body(narration, in_body, send) }
             <>{ for decisions.iter().map(|decisions| decision::list(&decisions.lines, send)) }</>

@@ -5,6 +5,7 @@ use crate::features::lesson::page::{ChallengePage, LessonPage, Means, StepPage, 
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::receipt::Receipt;
 use crate::features::sidebar::{Alarm, Footer, Notice, Title};
+use crate::model::explanation::Explanation;
 
 /// The text about the run that is shown.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +26,12 @@ impl Narration {
         | Self::Receipt(Receipt { title, headline, footer, .. })
         | Self::Alarm(Alarm { title, headline, footer, .. })
         | Self::SignatureCheck(Alarm { title, headline, footer, .. })
-        | Self::Lesson(LessonPage::Step(StepPage { title, headline, footer, .. }))
+        | Self::Lesson(LessonPage::Step(StepPage {
+            title,
+            explanation: Explanation { headline, .. },
+            footer,
+            ..
+        }))
         | Self::Lesson(LessonPage::Challenge(ChallengePage {
             title, headline, footer, ..
         }))

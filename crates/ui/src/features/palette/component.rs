@@ -122,7 +122,7 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
                     { Icon::Search.view() }
                     <input id={FIELD} value={typed.clone()} {oninput} role="combobox" aria-expanded="true" aria-controls="found"
                         aria-label="Search commands" aria-activedescendant={format!("found-{chosen}")} autocomplete="off" spellcheck="false"
-                        placeholder="Crash S2, split brain, ledger …" />
+                        placeholder="Crash S2, split brain, logs …" />
                     <kbd aria-hidden="true">{ "Esc" }</kbd>
                 </label>
                 <div id="found" role="listbox" aria-label="Found">

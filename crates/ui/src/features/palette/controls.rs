@@ -80,8 +80,8 @@ pub(crate) fn of_client(client: ClientId) -> [Entry; 2] {
 
 /// Lists the downloads that belong to no single server.
 pub(crate) fn downloads() -> [Entry; 3] {
-    let about = "the Log view has the channel’s and each server’s";
-    let open = Command::Workspace(WorkspaceCommand::Open(Tab::Log));
+    let about = "the Events view has the channel’s and each server’s";
+    let open = Command::Workspace(WorkspaceCommand::Open(Tab::Events));
     [
         entry(Group::Show, Icon::Show, "Download logs", about, open),
         download("the channel’s log", "every message", "logs", Download::ChannelLog),

@@ -191,7 +191,7 @@ fn a_newcomers_words_find_their_part_of_the_page() {
     assert_eq!(chosen(&world, "statement").command, Command::Pay(ClientId::new(1)));
     assert_eq!(chosen(&world, "seed").name, "Start again");
     assert_eq!(chosen(&world, "chaos").command, Command::Show(Some(Panel::Network)));
-    assert_eq!(chosen(&world, "ledger").name, "Ledger");
+    assert_eq!(chosen(&world, "ledger").name, "Logs");
     assert_eq!(chosen(&world, "journal").command, Command::Show(Some(Panel::Glossary)));
     assert_eq!(chosen(&world, "tutorial").command, Command::OpenLesson(library::TOUR));
     assert_eq!(chosen(&world, "speed").command, Command::AutoSpeed(true));

@@ -34,7 +34,11 @@ pub(crate) fn entries() -> Vec<Entry> {
         all.push(Entry { also, ..entry(Group::Show, Icon::Show, name, about, command) });
     };
     for (tab, label, _, about) in Tab::ENTRIES {
-        let also = if tab == Tab::Chain { "blockchain nonce parent" } else { "" };
+        let also = match tab {
+            Tab::Logs => "ledger",
+            Tab::Chain => "blockchain nonce parent",
+            _ => "",
+        };
         show(label, about, also, Command::Workspace(WorkspaceCommand::Open(tab)));
     }
     for (panel, name, about, also) in PANELS {

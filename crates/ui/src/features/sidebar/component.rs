@@ -4,27 +4,28 @@ use super::{Actions, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestio
 use crate::model::command::Command;
 use crate::model::explanation::Explanation;
 use crate::model::further_reading::FurtherReading;
-use raftbank_scenario::Pointer;
 use crate::model::queries::rules;
 use crate::widgets::press::press;
 use crate::widgets::{self, Icon};
 use raftbank_bank::base::Rule;
+use raftbank_scenario::Pointer;
 use raftbank_scenario::prose;
 use yew::prelude::*;
 
-/// Renders the headline of a step of the guide or of a lesson, and marks the words that point.
+/// Renders a headline, and marks the words that point.
 pub(crate) fn pointing_headline(text: &str, pointer: Option<&Pointer>) -> Html {
     html! { <h1 class="headline">{ pointing_words(text, pointer) }</h1> }
 }
 
 /// Renders a statement and its lighter reason, with the marked words in the first that has them.
+/// The guide, the tour, the lessons, the decisions and the projector all speak through this.
 pub(crate) fn explained(Explanation { headline, reason, pointer }: &Explanation) -> Html {
     let pointer = pointer.as_ref();
     let in_reason = pointer.filter(|pointer| pointer.split(headline).is_none());
     html! {
         <>
             { pointing_headline(headline, pointer) }
-            <p class="guide-reason">{ pointing_words(reason, in_reason) }</p>
+            if !reason.is_empty() { <p class="headline-reason">{ pointing_words(reason, in_reason) }</p> }
         </>
     }
 }
@@ -63,11 +64,11 @@ pub(crate) fn explanation(text: Option<&str>) -> Html {
 }
 
 /// Renders an explanation after some bold words, which are green if they are praise.
-pub(crate) fn led_in(lead_in: &'static str, is_praise: bool, text: &str) -> Html {
+pub(crate) fn led_in(lead_in: &str, is_praise: bool, text: &str) -> Html {
     html! {
         <p class="because" role="status">
             if !lead_in.is_empty() {
-                <b class={classes!((!is_praise).then_some("not"))}>{ lead_in }</b>{ " " }
+                <b class={classes!((!is_praise).then_some("not"))}>{ lead_in.to_owned() }</b>{ " " }
             }
             { words(text) }
         </p>

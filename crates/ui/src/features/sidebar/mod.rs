@@ -228,7 +228,7 @@ pub(crate) struct FooterButton {
 }
 
 impl FooterButton {
-    pub(super) fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
+    pub(crate) fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
         Self { name: name.into(), style, command }
     }
 }

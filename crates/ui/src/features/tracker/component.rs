@@ -2,10 +2,10 @@
 
 use super::{Row, RowState, Tracker};
 use crate::model::command::Command;
-use raftbank_scenario::Target;
 use crate::model::selection::Selection;
 use crate::widgets::Icon;
 use crate::widgets::press::press;
+use raftbank_scenario::Target;
 use std::rc::Rc;
 use yew::prelude::*;
 

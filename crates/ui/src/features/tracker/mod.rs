@@ -12,13 +12,13 @@ mod rows;
 mod tests;
 
 use crate::features::clients::Account;
-use raftbank_scenario::Target;
 use crate::model::queries::faults;
 use crate::model::standing::{BankChain, Loss};
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule};
 use raftbank_bank::client::Status;
+use raftbank_scenario::Target;
 use raftbank_sim::sim::history::{BranchId, Branches};
 use raftbank_sim::sim::{Action, Simulation, Stamped, World};
 use raftbank_why::{self as why, BlockFate, Claim, Milestone, Question, RequestProgress, Stage};

@@ -4,13 +4,14 @@ pub mod legend;
 pub(crate) mod request;
 
 use super::chain::component::chain_view;
+use super::events::component::{events_view, lines};
 use super::follow::component::follow_view;
 use super::heights::{IndexRange, Position};
-use super::ledger::component::ledger_view;
 use super::links::component::{links_view, matrix};
-use super::log::component::{lines, log_view};
 use super::safety::component::safety_view;
-use super::{Tab, ViewModel, WorkspaceCommand, axis, chain, ledger, links, log};
+use super::{Tab, ViewModel, WorkspaceCommand, axis, chain, events, links};
+use crate::features::logs::LogRows;
+use crate::features::logs::component::{LogRowsView, key};
 use crate::model::command::Command;
 use crate::model::selection::UiState;
 use crate::model::workspace::MessageKind as Kind;
@@ -104,14 +105,14 @@ fn PaneContent(PaneProps { view, send }: &PaneProps) -> Html {
 
     // The views without a time axis return at once. The others differ only in legend and picture.
     let (legend, picture): (Html, Rc<dyn axis::drawing::TimeView>) = match view.clone() {
-        ViewModel::Ledger(ledger) => return memoized(MemoizedModel::Ledger(ledger)),
+        ViewModel::Logs(logs) => return memoized(MemoizedModel::Logs(logs)),
         ViewModel::Chain(chain) => return memoized(MemoizedModel::Chain(chain)),
         ViewModel::Follow(model) => return follow_view(&model, send),
         ViewModel::Links(model) => {
             return links_view(&model, memoized(MemoizedModel::Links(model.matrix.clone())), send);
         }
-        ViewModel::Log(model) => {
-            return log_view(&model, memoized(MemoizedModel::Log(model.clone())), send);
+        ViewModel::Events(model) => {
+            return events_view(&model, memoized(MemoizedModel::Events(model.clone())), send);
         }
         ViewModel::Safety(model) => return safety_view(&model, send),
         ViewModel::SpaceTime(model) => {
@@ -154,10 +155,10 @@ pub(crate) fn heights(tab: Tab, heights: &IndexRange, send: &Callback<Command>) 
 /// the same in most frames.
 #[derive(Clone, PartialEq)]
 enum MemoizedModel {
-    Ledger(Rc<ledger::Ledger>),
+    Logs(Rc<LogRows>),
     Chain(Rc<chain::Chain>),
     Links(Rc<links::Matrix>),
-    Log(Rc<log::Log>),
+    Events(Rc<events::Events>),
 }
 
 #[derive(Properties, PartialEq)]
@@ -168,22 +169,26 @@ struct MemoizedProps {
 
 #[component]
 fn Memoized(MemoizedProps { model, send }: &MemoizedProps) -> Html {
-    // Only the Ledger and the Chain attach `pane` to an element, so only they report a size.
-    let tab = if matches!(model, MemoizedModel::Ledger(_)) { Tab::Ledger } else { Tab::Chain };
+    // Only the logs and the chain attach `pane` to an element, so only they report a size.
+    let tab = if matches!(model, MemoizedModel::Logs(_)) { Tab::Logs } else { Tab::Chain };
     let pane = use_size({
         let send = send.clone();
         move |width, height| {
-            send.emit(Command::Workspace(WorkspaceCommand::Resize(
-                tab,
-                (width as u32, height as u32),
-            )));
+            let zoom = browser::text_zoom();
+            let size = ((width / zoom) as u32, (height / zoom) as u32);
+            send.emit(Command::Workspace(WorkspaceCommand::Resize(tab, size)));
         }
     });
     match model {
-        MemoizedModel::Ledger(ledger) => ledger_view(ledger, pane, send),
+        MemoizedModel::Logs(logs) => html! {
+            <>
+                <div class="view-filter">{ key(logs) }{ heights(Tab::Logs, &logs.indexes, send) }</div>
+                <div ref={pane} class="blocks"><LogRowsView {logs} send={send.clone()} /></div>
+            </>
+        },
         MemoizedModel::Chain(chain) => chain_view(chain, pane, send),
         MemoizedModel::Links(links) => matrix(links, send),
-        MemoizedModel::Log(log) => lines(log),
+        MemoizedModel::Events(log) => lines(log),
     }
 }
 

@@ -13,12 +13,11 @@ pub(crate) mod chain;
 pub(crate) mod charts;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+pub(crate) mod events;
 pub mod faults;
 pub(crate) mod follow;
 pub(crate) mod history;
-pub mod ledger;
 pub(crate) mod links;
-pub(crate) mod log;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod refusal_tests;
 pub(crate) mod safety;
@@ -26,6 +25,7 @@ pub mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) mod testing;
 
+use crate::features::logs::{LogRows, Options, Place};
 use crate::model::workspace::axis::Window;
 use crate::model::workspace::{Tab, WorkspaceCommand, heights};
 
@@ -37,14 +37,14 @@ use std::rc::Rc;
 /// The view model of one open tab.
 #[derive(Clone)]
 pub(crate) enum ViewModel {
-    Ledger(Rc<ledger::Ledger>),
+    Logs(Rc<LogRows>),
     Chain(Rc<chain::Chain>),
     Follow(Rc<follow::Follow>),
     SpaceTime(Rc<spacetime::Diagram>),
     History(Rc<history::History>),
     Charts(Rc<charts::Charts>),
     Links(Rc<links::Links>),
-    Log(Rc<log::Log>),
+    Events(Rc<events::Events>),
     Safety(Rc<safety::Safety>),
 }
 
@@ -53,9 +53,9 @@ impl ViewModel {
     pub(crate) fn of(tab: Tab, branches: &Branches, state: &selection::UiState) -> Self {
         let (shown, selection) = (branches.shown(), state.selection);
         match tab {
-            Tab::Ledger => {
-                let ledger = ledger::ledger(branches, state.workspace.ledger, selection);
-                Self::Ledger(ledger.with_spotlight(&state.emphasis).into())
+            Tab::Logs => {
+                let options = Options::of(Place::Workspace, state.workspace.logs, state);
+                Self::Logs(LogRows::of(shown, &options).into())
             }
             Tab::Chain => Self::Chain(chain::chain(branches, state).into()),
             Tab::Follow => {
@@ -67,7 +67,7 @@ impl ViewModel {
             Tab::History => Self::History(history::history(branches, state).into()),
             Tab::Charts => Self::Charts(charts::charts(branches, state).into()),
             Tab::Links => Self::Links(links::links(shown.world(), selection).into()),
-            Tab::Log => Self::Log(log::log(shown, state).into()),
+            Tab::Events => Self::Events(events::events(shown, state).into()),
             Tab::Safety => Self::Safety(safety::Safety::of(shown, selection).into()),
         }
     }
@@ -76,14 +76,14 @@ impl ViewModel {
     #[cfg(target_arch = "wasm32")]
     fn address(&self) -> *const () {
         match self {
-            Self::Ledger(model) => Rc::as_ptr(model).cast(),
+            Self::Logs(model) => Rc::as_ptr(model).cast(),
             Self::Chain(model) => Rc::as_ptr(model).cast(),
             Self::Follow(model) => Rc::as_ptr(model).cast(),
             Self::SpaceTime(model) => Rc::as_ptr(model).cast(),
             Self::History(model) => Rc::as_ptr(model).cast(),
             Self::Charts(model) => Rc::as_ptr(model).cast(),
             Self::Links(model) => Rc::as_ptr(model).cast(),
-            Self::Log(model) => Rc::as_ptr(model).cast(),
+            Self::Events(model) => Rc::as_ptr(model).cast(),
             Self::Safety(model) => Rc::as_ptr(model).cast(),
         }
     }

@@ -5,9 +5,10 @@ use super::axis::style::Colour;
 use super::axis::svg::inline_svg;
 use super::heights::BlocksPane;
 use super::testing::{Bank, act, advance, bank};
-use super::{charts, follow, history, ledger, links, log, spacetime};
+use super::{charts, events, follow, history, links, spacetime};
 use crate::features::branches::Comparison;
 use crate::features::inspector::Inspector;
+use crate::features::logs::{CellState, LogRows, Options};
 use crate::features::share::print::Printout;
 use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::workspace::FollowState;
@@ -112,9 +113,10 @@ fn no_moment_of_a_refused_payment_looks_paid() {
         for ms in (0..300).step_by(3) {
             let history = inline_svg(&history::history(&bank, &whole()).draw(SIZE, None));
             assert!(!history.contains("--money"), "History after {ms} ms");
-            let lines = ledger::ledger(&bank, BlocksPane::default(), None).lines;
-            let mut cells = lines.iter().flat_map(|line| &line.cells);
-            assert!(cells.all(|(_, cell)| !cell.contains("payment-mark")), "Ledger after {ms} ms");
+            let logs = LogRows::of(bank.shown(), &Options::default());
+            let mut committed =
+                logs.cells().filter(|cell| cell.index == 2 && cell.state == CellState::Committed);
+            assert!(committed.all(|cell| cell.has_refusal), "Logs after {ms} ms");
             let chart =
                 follow::view_model::view(bank.shown(), Default::default()).waterfall.unwrap();
             assert!(chart.committed.is_none_or(|(_, text)| text.starts_with("refusal")));
@@ -132,14 +134,12 @@ fn no_moment_of_a_refused_payment_looks_paid() {
 }
 
 #[test]
-fn the_ledger_marks_each_outcome() {
+fn the_logs_mark_each_outcome() {
     let newest = |bank: &Bank| {
-        let ledger = ledger::ledger(bank, BlocksPane::default(), None);
-        let (_, cell) = ledger.lines[2].cells.last().expect("S2 has blocks");
-        let marks = ["payment-mark", "pending-mark", "refused-mark"].into_iter();
-        let marks: Vec<&str> = marks.filter(|mark| cell.contains(mark)).collect();
-        let name = cell.split("aria-label=\"").nth(1).and_then(|rest| rest.split('"').next());
-        format!("{} {marks:?} {}\n", name.unwrap_or_default(), ledger.shows_refusal())
+        let logs = LogRows::of(bank.shown(), &Options::default());
+        let cell = logs.rows[1].cells.last().expect("S2 has blocks");
+        assert_eq!(cell.has_refusal, cell.description.contains("refused"));
+        format!("{}\n", cell.description)
     };
     let mut mixed = paying(1, 60);
     act(&mut mixed, "Alice: transfer Bob 150 via S2");
@@ -187,7 +187,7 @@ fn space_time_marks_the_request_and_its_reply() {
 fn the_log_strikes_the_amount_and_gives_the_reason() {
     let mut text = String::new();
     for amount in [10, 150, 500] {
-        let lines = log::log(answered(amount).shown(), &UiState::default()).lines;
+        let lines = events::events(answered(amount).shown(), &UiState::default()).lines;
         for line in lines.into_iter().filter(|line| line.source == "Alice") {
             let struck = line.struck.map(|range| line.text[range].to_owned());
             text += &format!("{} {struck:?} {}\n", line.is_refusal, line.text);

@@ -1,4 +1,4 @@
-//! The range of block indexes that the Ledger and Chain views show. A narrow pane shows fewer
+//! The range of block indexes that the logs and the chain show. A narrow pane shows fewer
 //! blocks, not smaller ones.
 
 /// The scroll position and the size of a view that shows blocks.

@@ -17,28 +17,28 @@ use heights::{BlocksPane, Position};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Tab {
     #[default]
-    Ledger,
+    Logs,
     Chain,
     Follow,
     SpaceTime,
     History,
     Charts,
     Links,
-    Log,
+    Events,
     Safety,
 }
 
 impl Tab {
-    /// Each view with its label, its DOM name and a short description.
+    /// Each view with its label, its name in the DOM and the browser's storage, and a short description.
     pub(crate) const ENTRIES: [(Self, &str, &str, &str); 9] = [
-        (Self::Ledger, "Ledger", "ledger", "every server's log, side by side"),
+        (Self::Logs, "Logs", "ledger", "every server's log, side by side"),
         (Self::Chain, "Chain", "chain", "the agreed blocks, their forks and hashes"),
         (Self::Follow, "Follow", "follow", "one payment's path, step by step"),
         (Self::SpaceTime, "Space-time", "spacetime", "every message on a time axis"),
         (Self::History, "History", "history", "what clients asked and were told"),
         (Self::Charts, "Charts", "charts", "latency, throughput, messages"),
         (Self::Links, "Links", "links", "cut, slow or lossy, one by one"),
-        (Self::Log, "Log", "log", "what happened, one line per event"),
+        (Self::Events, "Events", "log", "what happened, one line per event"),
         (Self::Safety, "Safety", "safety", "the invariants, and whether they hold"),
     ];
 
@@ -116,7 +116,7 @@ impl OpenViews {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct WorkspaceState {
     pub open: OpenViews,
-    pub ledger: BlocksPane,
+    pub logs: BlocksPane,
     pub chain: BlocksPane,
     pub search: Search,
     pub follow: FollowState,
@@ -133,8 +133,8 @@ impl WorkspaceState {
         let query = Query { pages: 1, ..self.query };
         // Keep the size, because a view is measured only when its size changes.
         let rewound = |pane: BlocksPane| BlocksPane { size: pane.size, ..BlocksPane::default() };
-        let (ledger, chain) = (rewound(self.ledger), rewound(self.chain));
-        Self { open: self.open, ledger, chain, query, ..Self::default() }
+        let (logs, chain) = (rewound(self.logs), rewound(self.chain));
+        Self { open: self.open, logs, chain, query, ..Self::default() }
     }
 }
 
@@ -143,9 +143,9 @@ impl WorkspaceState {
 pub(crate) enum WorkspaceCommand {
     Open(Tab),
     Toggle(Tab),
-    /// Scrolls the Ledger or the Chain view to a position.
+    /// Scrolls the Logs or the Chain view to a position.
     Show(Tab, Position),
-    /// Reports the new size of the Ledger or Chain pane, in CSS pixels.
+    /// Reports the new size of the Logs or Chain pane, in CSS pixels.
     Resize(Tab, (u32, u32)),
     /// Selects the newest block that matches a text. Repeating it selects the next older match.
     Find(String),

@@ -46,7 +46,9 @@ impl Controller {
             return Some([title.unwrap_or_default(), headline, reason]);
         }
         let player = self.tour_player().filter(|player| player.is_hands_on())?;
-        let headline = self.narration().step().map(|step| prose::plain(&step.headline));
+        let headline = self.narration().step().map(|step| {
+            prose::plain(&format!("{} {}", step.explanation.headline, step.explanation.reason))
+        });
         Some([None, headline, tour::feedback(player, world)].map(Option::unwrap_or_default))
     }
 

@@ -222,7 +222,7 @@ impl Controller {
 
     fn search_log(&mut self, query: Query) {
         self.screen.state.workspace.query = query;
-        self.workspace_command(WorkspaceCommand::Open(Tab::Log));
+        self.workspace_command(WorkspaceCommand::Open(Tab::Events));
     }
 
     /// Plays the run, or the step of a lesson that is waiting.

@@ -38,9 +38,8 @@ const STEPS_PER_CLOCK_CHECK: u64 = 200;
 /// A comparison that is further behind than this shows its progress instead of its result.
 const LAG_MAX: Span = Span::secs(3);
 
-/// The width of the picture until it is measured, and on a projector, which scales it up.
+/// The width of the picture until it is measured.
 const WIDTH_DEFAULT: u32 = 720;
-const WIDTH_PROJECTED: u32 = 790;
 
 /// The name of a lesson's run in Compare.
 const LESSON_RUN: &str = "The lesson’s run";
@@ -227,10 +226,7 @@ impl Controller {
     }
 
     pub(crate) fn compare_width(&self) -> u32 {
-        match self.screen.display {
-            Display::Lecture => WIDTH_PROJECTED,
-            _ => self.screen.compare_width.unwrap_or(WIDTH_DEFAULT),
-        }
+        self.screen.compare_width.unwrap_or(WIDTH_DEFAULT)
     }
 
     /// Advances the attack that a lesson's step shows. It runs while the step plays.

@@ -11,7 +11,6 @@ use crate::features::timeline::Speed;
 use crate::features::timeline::auto_speed::Reading;
 use crate::model::command::{Command, Travel};
 use crate::model::selection::Panel;
-use crate::platform::address::Display;
 
 /// The `localStorage` key that is set once the visitor has moved on from the guide's opening. It is outside
 /// the bank's prefix: see [`raftbank_bank::disk::layout`].
@@ -115,16 +114,16 @@ impl Controller {
         }
     }
 
-    /// Returns the guide while it leads on the full page. Something else may cover it.
+    /// Returns the guide while it leads. Something else may cover it.
     fn guide(&self) -> Option<&Guide> {
-        let is_shown = self.screen.display == Display::Page && self.branches().is_live_now();
+        let is_shown = self.branches().is_live_now();
         self.session.run.attacks.guide.as_ref().filter(|_| is_shown && self.is_guided())
     }
 
     /// Builds the guide's page, unless something else has the sidebar. The guide covers only the Tamper
     /// panel or the alarm that its own step has brought about, and links to that.
     pub(super) fn shown_guide(&self) -> Option<GuidePage> {
-        let is_in_view = self.screen.display == Display::Page && !self.is_looking_elsewhere();
+        let is_in_view = !self.is_looking_elsewhere();
         let guide = self.session.run.attacks.guide.as_ref();
         let guide = guide.filter(|_| is_in_view && self.is_guided())?;
         let tampering = self.screen.state.tampering.as_deref();

@@ -6,7 +6,7 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::selection::Panel;
 use crate::model::tool::LabStart;
-use crate::platform::address::{self, Tool};
+use crate::platform::address::{self, Display, Tool};
 use crate::runtime::session::{Place, Route};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::{Action, given_logs};
@@ -27,6 +27,11 @@ impl Controller {
     pub(crate) fn show_tool(&mut self, tool: Option<Tool>) {
         if let Some(Tool::Lab(exercise)) = &tool {
             self.navigation.exercise = Some(exercise.clone());
+        }
+        // Of the tools, only the lab can be presented.
+        let needs_page = tool.as_ref().is_some_and(|tool| !matches!(tool, Tool::Lab(_)));
+        if needs_page && self.screen.display == Display::Lecture {
+            self.set_display(Display::Page);
         }
         let opens = tool.is_some();
         let was_open = std::mem::replace(&mut self.navigation.tool, tool).is_some();

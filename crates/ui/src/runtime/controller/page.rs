@@ -1,6 +1,6 @@
 //! Everything that the visitor sees, as one value. Building it changes nothing.
 
-use super::{Controller, Sidebar};
+use super::{Controller, Sidebar, Slide};
 use crate::features::attacks;
 use crate::features::banks::SaveStatus;
 use crate::features::branches::Comparison;
@@ -10,6 +10,7 @@ use crate::features::decisions::{Current, DecisionList};
 use crate::features::diagram::controls::Controls;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
+use crate::features::logs::LogRows;
 use crate::features::narrator::Narration;
 use crate::features::race::branches::RaceView;
 use crate::features::settings::SettingsSummary;
@@ -21,7 +22,6 @@ use crate::features::timeline::TimelineBar;
 use crate::features::timeline::clock_note::ClockNote;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
-use raftbank_scenario::Target;
 use crate::model::queries::rules;
 use crate::model::selection::UiState;
 use crate::model::standing::members;
@@ -63,8 +63,10 @@ pub(crate) struct PageModel {
     pub members: usize,
     pub rules_off: usize,
     pub tracker: Rc<Tracker>,
-    /// The thing that the sidebar's sentence points at.
-    pub pointed: Option<Target>,
+    /// Whether the picture switches between the diagram and the logs, and has no strip.
+    pub is_about_logs: bool,
+    /// The text and the keys of presentation mode.
+    pub slide: Option<Rc<Slide>>,
     /// *Your attacks*, while the sidebar shows it.
     pub attacks: Option<Rc<attacks::Panel>>,
     /// The title of the unsaved bank in which an attack is shown.
@@ -97,6 +99,8 @@ pub(crate) struct Details {
     pub inspector: Option<Rc<Inspector>>,
     /// The blockchain strip, unless it is hidden.
     pub strip: Option<Rc<Strip>>,
+    /// The logs, in that strip's place or in the diagram's.
+    pub logs: Option<Rc<LogRows>>,
     /// The open views of the workspace.
     pub views: Vec<ViewModel>,
 }
@@ -116,11 +120,8 @@ impl PageModel {
 
     /// Returns the inspector as a card over the diagram, if the narration leaves it no other place.
     pub(crate) fn card(&self) -> Option<&Inspector> {
-        let is_slide = self.display == Display::Lecture && self.narration.is_lesson();
-        self.details
-            .inspector
-            .as_deref()
-            .filter(|_| is_slide || self.narration.outranks_inspector())
+        let is_needed = self.display != Display::Lecture && self.narration.outranks_inspector();
+        self.details.inspector.as_deref().filter(|_| is_needed)
     }
 
     /// Returns the sandbox's title, unless the sidebar is about something else than its run.
@@ -144,6 +145,7 @@ impl Controller {
         self.page_with(Details {
             inspector: self.inspector(),
             strip: self.strip().map(Rc::new),
+            logs: self.logs().map(Rc::new),
             views: open.into_iter().map(|tab| ViewModel::of(tab, self.branches(), state)).collect(),
         })
     }
@@ -182,7 +184,8 @@ impl Controller {
             members: members(world).all().count(),
             rules_off: rules::missing(world.config().rules).count(),
             tracker: self.screen.follower.tracker(self.simulation()),
-            pointed: self.screen.pointed,
+            is_about_logs: self.is_about_logs(),
+            slide: None,
             sandbox: run.kind.sandbox().map(|sandbox| sandbox.title(world).into()),
             time: world.now(),
             announcement: self.screen.announcement.clone(),

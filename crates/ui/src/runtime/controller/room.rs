@@ -35,6 +35,8 @@ enum ClosedTools {
     None,
     /// Those that have no link of their own to share.
     WithoutLink,
+    /// Those that cannot be presented.
+    AllButLab,
     All,
 }
 
@@ -86,9 +88,11 @@ impl Room {
                 Self::SIDEBAR
             }
             ShowWorkspace(true) => Self { needs_sheet: true, ..Self::CLUSTER },
-            Workspace(_) | SearchLog(_) | Search(_) | Display(self::Display::Lecture) => {
-                Self::CLUSTER
+            Workspace(_) | SearchLog(_) | Search(_) => Self::CLUSTER,
+            Display(self::Display::Lecture) => {
+                Self { closes_tool: ClosedTools::AllButLab, ..Self::CLUSTER }
             }
+            Display(_) => Self { closes_tool: ClosedTools::AllButLab, ..Self::BANK },
 
             // An action's result depends on the selection, so `press` makes room for that.
             Act(_) | All(_) | Rejoin(_) | NextAttack | PreviousAttack | Tamper(_)
@@ -97,7 +101,7 @@ impl Room {
                 Self::BANK
             }
             Select(None) | Why(None) | ShowWorkspace(false) | Explain(_) | Blocks(_) | Strip(_)
-            | Display(_) | DismissAlarm(_) | ShowAlarm | CheckLie(_) | CloseReceipt => Self::BANK,
+            | DismissAlarm(_) | ShowAlarm | CheckLie(_) | CloseReceipt => Self::BANK,
             Reset { .. }
             | ResetWith(_)
             | Rules(_)
@@ -138,6 +142,7 @@ impl Controller {
         let closes = |tool: &Tool| match room.closes_tool {
             ClosedTools::None => false,
             ClosedTools::WithoutLink => !matches!(tool, Tool::Lab(_) | Tool::Change(_)),
+            ClosedTools::AllButLab => !matches!(tool, Tool::Lab(_)),
             ClosedTools::All => true,
         };
         if self.navigation.tool.as_ref().is_some_and(closes) {

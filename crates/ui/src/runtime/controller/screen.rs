@@ -12,11 +12,11 @@ use crate::features::settings::draft::Draft;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::receipt;
 use crate::features::tracker::Follower;
-use raftbank_scenario::Target;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::{Selection, UiState};
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
+use raftbank_bank::base::Map;
 use raftbank_sim::trace::EventId;
 use raftbank_text::sentence;
 use std::rc::Rc;
@@ -35,8 +35,9 @@ pub(crate) struct Screen {
     pub(crate) notice: Option<Rc<str>>,
     pub(crate) narrator: Narrator,
     pub(super) backup: Backup,
-    /// The thing that the sidebar's sentence points at.
-    pub(super) pointed: Option<Target>,
+    /// Whether the visitor has switched to the logs or away from them, by the name of a lesson or of
+    /// the Log lab's run. All other runs share the empty name.
+    pub(super) chose_logs: Map<String, bool>,
     /// The parts of the explanation that screen readers have heard last.
     pub(super) heard: [String; 3],
     /// The payment that the tracker shows.

@@ -53,12 +53,11 @@ impl Controller {
             Shortcut::Why if self.can_explain() => Command::Explain(true),
             Shortcut::Why => Command::Why(Some(self.question())),
             Shortcut::Workspace => Command::ShowWorkspace(!self.screen.state.shows_workspace),
-            Shortcut::Log => Command::Workspace(WorkspaceCommand::Open(Tab::Log)),
+            Shortcut::Events => Command::Workspace(WorkspaceCommand::Open(Tab::Events)),
             Shortcut::Back => self.back_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
-            Shortcut::PlayToNextMark => Command::PlayToNextMark,
-            Shortcut::BackToMark if self.lesson().is_some() => Command::Lesson(LessonCommand::Back),
-            Shortcut::BackToMark => Command::Travel(Travel::PreviousMark),
+            Shortcut::NextSlide => self.page().slide?.next.clone()?.1,
+            Shortcut::PreviousSlide => self.page().slide?.back.clone()?.1,
             // The app opens the palette itself.
             Shortcut::Find => return None,
         })
@@ -68,7 +67,8 @@ impl Controller {
     pub(crate) fn answer_for(&self, press: Press) -> Option<Command> {
         let option = press.option()?;
         let is_offered = option < self.projected_options()? && self.is_asking();
-        is_offered.then_some(Command::Lesson(LessonCommand::Answer(option)))
+        let answer = Command::Lesson(LessonCommand::Answer(option));
+        is_offered.then(|| Command::All(vec![Command::Select(None), answer]))
     }
 
     /// Counts the options of the question that the projector shows, if it shows one.

@@ -16,6 +16,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::tamper::TamperPanel;
 use crate::model::hand_in::HandInForm;
 use crate::model::selection::{Panel, Selection};
+use crate::platform::address::Display;
 use std::rc::Rc;
 
 /// The contents of the sidebar.
@@ -77,6 +78,7 @@ impl Controller {
             _ => None,
         };
         page.attacks = extent.and_then(|extent| self.attacks_panel(extent));
+        page.slide = (page.display == Display::Lecture).then(|| Rc::new(self.slide(page)));
     }
 
     /// Returns the first contents that apply. The order of the checks is their precedence.

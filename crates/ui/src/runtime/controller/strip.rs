@@ -10,19 +10,28 @@ use crate::model::workspace::heights::{IndexRange, Position};
 use raftbank_bank::base::Index;
 
 impl Controller {
+    /// Whether Share's preview or a compared branch needs the strip's room.
+    pub(super) fn is_strip_covered(&self) -> bool {
+        self.screen.state.panel == Some(Panel::Share) || self.branches().compared().is_some()
+    }
+
+    /// Whether there is a strip, if the window has room for it. A lesson about logs or about Raft
+    /// alone has none, unless the user is tampering with a block.
+    pub(super) fn has_strip(&self) -> bool {
+        let state = &self.screen.state;
+        let is_needless = state.emphasis.is_about_raft || self.is_about_logs();
+        !self.is_strip_covered() && (!is_needless || state.tampering.is_some())
+    }
+
     pub(crate) fn strip(&self) -> Option<Strip> {
         let (state, run) = (&self.screen.state, &self.session.run);
-        // Share's preview and a compared branch need the room.
-        let is_covered = state.panel == Some(Panel::Share) || run.branches.compared().is_some();
-        // A lesson about Raft alone hides the strip, unless the user is tampering with a block.
-        if is_covered || (state.emphasis.is_about_raft && state.tampering.is_none()) {
+        if !self.has_strip() || self.wants_logs() {
             return None;
         }
         // The tour's bank grows from one server to five, but how it does is another lesson.
         let members =
             if self.tour_player().is_some() { MemberBlocks::Brief } else { MemberBlocks::Full };
-        let mut strip =
-            Strip::build(&run.branches, state, self.screen.display, members, self.screen.pointed)?;
+        let mut strip = Strip::build(&run.branches, state, members)?;
         // The note predicts which branch will win, and a lesson may be asking just that.
         if self.is_asking() {
             strip.fork.iter_mut().for_each(|fork| fork.note.clear());
@@ -43,6 +52,7 @@ impl Controller {
         let state = &mut self.screen.state;
         match command {
             StripCommand::Resize(width, height) => state.strip.room = (width, height),
+            StripCommand::ShowLogs(are_shown) => self.choose_logs(are_shown),
             StripCommand::Show(position) => state.strip.position = position,
             StripCommand::ShowCopy(server) => {
                 let Some(edit) = &state.tampering else { return };
@@ -72,8 +82,10 @@ impl Controller {
 
     /// Pages the strip to a block that is about to be selected, unless it is visible.
     pub(super) fn reveal_in_strip(&mut self, index: Index) {
-        if let Some(strip) = self.screen.drawn.strip.as_ref() {
-            self.screen.state.strip.position = strip.indexes.position_for(index.0);
+        let drawn = &self.screen.drawn;
+        let of_logs = drawn.logs.as_ref().map(|logs| logs.indexes);
+        if let Some(indexes) = drawn.strip.as_ref().map(|strip| strip.indexes).or(of_logs) {
+            self.screen.state.strip.position = indexes.position_for(index.0);
         }
     }
 }

@@ -52,13 +52,20 @@ impl Controller {
     fn follow_highlights(&mut self, explanation: Option<&Explanation>) -> bool {
         let narration = self.lesson().map(|_| self.narration());
         let step = narration.as_ref().and_then(Narration::step);
-        let pointer = step.and_then(|step| step.tour.pointer.as_ref());
+        let pointer = step.and_then(|step| step.explanation.pointer.as_ref());
         let pointed = match pointer {
-            Some(_) if self.screen.state.tampering.is_some() || self.is_looking_elsewhere() => None,
+            Some(_)
+                if self.screen.state.tampering.is_some()
+                    || self.is_looking_elsewhere()
+                    || self.waits_for_student() =>
+            {
+                None
+            }
             Some(pointer) => Some(pointer.target),
             None => explanation.and_then(|said| Some(said.pointer.as_ref()?.target)),
         };
-        let has_other_target = std::mem::replace(&mut self.screen.pointed, pointed) != pointed;
+        let has_other_target =
+            std::mem::replace(&mut self.screen.state.pointed, pointed) != pointed;
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.told = self.session.run.attacks.told.clone();
         emphasis.goal = narration.as_ref().and_then(|narration| narration.challenge()?.goal);

@@ -154,7 +154,7 @@ impl Controller {
             forbids_drag: gestures.is_some_and(|gestures| !gestures.drags),
             hides_spares: lesson.is_some_and(is_tour),
             hides_verdicts: self.is_asking(),
-            pointed: self.screen.pointed,
+            pointed: self.screen.state.pointed,
         }
     }
 

@@ -2,8 +2,7 @@
 //! that lessons ask for. Its state is in `state.workspace`.
 
 use super::Controller;
-use crate::features::lesson::step_view::workspace_view;
-use crate::features::sidebar::imported_run::Origin;
+use crate::features::lesson::player::LessonPlayer;
 use crate::features::workspace::spacetime::view_model::selection_of;
 use crate::features::workspace::{ViewModel, chain};
 use crate::model::command::Command;
@@ -12,8 +11,8 @@ use crate::model::workspace::axis::{AxisCommand, Target, source};
 use crate::model::workspace::heights::BlocksPane;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::platform::address::Display;
-use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::base::Index;
+use raftbank_scenario::View;
 
 /// The `localStorage` key of the open views.
 pub(super) const VIEWS_KEY: &str = "raftbank-views";
@@ -60,20 +59,15 @@ impl Controller {
         // A projector has no workspace.
         let is_projector = self.screen.display == Display::Lecture;
         let player = if is_projector { None } else { self.followed_lesson() };
-        let step = player.and_then(|player| {
-            Some((player.step_index(), workspace_view(player, self.screen.state.screen_size)?))
-        });
-        // Open the Ledger for the lab's logs, because the diagram fits only a few entries.
-        let is_from_lab = self.session.run.kind.is_from(Origin::Lab);
+        let shows_chain = |player: &&LessonPlayer| player.step_view() == Some(View::Chain);
+        let step = player.filter(shows_chain).map(|player| (player.step_index(), Tab::Chain));
         let state = &mut self.screen.state;
-        let has_room = state.screen_size == ScreenSize::Wide;
-        let step = step.or((is_from_lab && has_room).then_some((0, Tab::Ledger)));
         self.screen.step_view.follow(step, &mut state.shows_workspace, &mut state.workspace.open)
     }
 
     fn blocks_pane(&mut self, tab: Tab) -> &mut BlocksPane {
         let workspace = &mut self.screen.state.workspace;
-        if tab == Tab::Ledger { &mut workspace.ledger } else { &mut workspace.chain }
+        if tab == Tab::Logs { &mut workspace.logs } else { &mut workspace.chain }
     }
 
     fn find_block(&mut self, text: &str) {
@@ -88,13 +82,13 @@ impl Controller {
         }
     }
 
-    /// Scrolls Ledger and Chain to a block that is about to be selected, unless it is visible.
+    /// Scrolls the logs and the chain to a block that is about to be selected, unless it is visible.
     pub(super) fn reveal_block(&mut self, index: Index) {
         for view in &self.screen.drawn.views {
             let workspace = &mut self.screen.state.workspace;
             match view {
-                ViewModel::Ledger(ledger) => {
-                    workspace.ledger.position = ledger.heights.position_for(index.0);
+                ViewModel::Logs(logs) => {
+                    workspace.logs.position = logs.indexes.position_for(index.0);
                 }
                 ViewModel::Chain(chain) => {
                     workspace.chain.position = chain.heights.position_for(index.0);

@@ -103,6 +103,7 @@ impl Driver {
             }
             Part::Inspector => {
                 shown.details.strip = self.controller.strip().map(Rc::new);
+                shown.details.logs = self.controller.logs().map(Rc::new);
                 let before =
                     std::mem::replace(&mut shown.details.inspector, self.controller.inspector());
                 if before.is_some() {

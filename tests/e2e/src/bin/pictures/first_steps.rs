@@ -37,7 +37,7 @@ const IS_BUSY: &str =
     "return /^Next(: Continue)?$/.test(document.querySelector('.next-attack button').textContent)";
 
 const EXPLANATION: &str = "
-    return [...document.querySelectorAll('aside :is(.headline, .guide-reason)')]
+    return [...document.querySelectorAll('aside :is(.headline, .headline-reason)')]
         .map((part) => part.textContent).join(' ')";
 
 /// A screenshot, and the time for which it is shown.

@@ -56,19 +56,16 @@ fn change(link: &Scope<LabPage>, change: impl Fn() -> Change + 'static) -> Callb
 
 fn question(lab: &Lab, quiz: &Quiz, link: &Scope<LabPage>) -> Html {
     let is_checked = lab.explained.is_some();
-    let choices =
-        quiz.choices.iter().enumerate().map(|(at, offered)| choice(lab, at, offered, link));
-    let is_short = matches!(lab.question, Question::Safety | Question::Commit | Question::Repair);
     html! {
         <>
             { givens::view(lab.question, quiz, link) }
             if !is_checked || !lab.question.is_multi_select() {
                 <p class="lab-prompt">{ typeset(&quiz.prompt) }</p>
             }
-            <div class={classes!("lab-choices", is_short.then_some("short"))} role="group" aria-labelledby="lab-question">{ for choices }</div>
+            { choices(lab, quiz, false, link) }
             <p id="lab-verdict" class="because" role="status" tabindex="-1">
                 if let Some(explanation) = lab.explanation() {
-                    { verdict(lab, quiz) }
+                    { verdict(lab, quiz, false) }
                     <>{ for explanation.reasons.iter().map(|reason| html! { <>{ " " }<span>{ typeset(reason) }</span></> }) }</>
                 }
             </p>
@@ -80,11 +77,25 @@ fn question(lab: &Lab, quiz: &Quiz, link: &Scope<LabPage>) -> Html {
     }
 }
 
-/// Renders the correct answer, after "Right" or "Not quite". Those are left out if the lab cannot
-/// judge any choice.
-fn verdict(lab: &Lab, quiz: &Quiz) -> Html {
+/// Renders the choices. If they are `unjudged`, nobody has chosen, and the answer is only shown.
+pub(super) fn choices(lab: &Lab, quiz: &Quiz, unjudged: bool, link: &Scope<LabPage>) -> Html {
+    let is_short = matches!(lab.question, Question::Safety | Question::Commit | Question::Repair);
+    let all = quiz
+        .choices
+        .iter()
+        .enumerate()
+        .map(|(at, offered)| choice(lab, (at, offered), unjudged, link));
+    html! { <div class={classes!("lab-choices", is_short.then_some("short"))} role="group" aria-labelledby="lab-question">{ for all }</div> }
+}
+
+/// Renders the correct answer, after "Right" or "Not quite". Those are left out if the answer is
+/// `unjudged`, or the lab cannot judge any choice.
+pub(super) fn verdict(lab: &Lab, quiz: &Quiz, unjudged: bool) -> Html {
     let answer = typeset(&quiz.answer);
-    match (quiz.choices.iter().find_map(|choice| choice.is_true), lab.first_mistake()) {
+    match (
+        quiz.choices.iter().find_map(|choice| choice.is_true).filter(|_| !unjudged),
+        lab.first_mistake(),
+    ) {
         (None, _) => html! { <b class="not">{ answer }</b> },
         (_, Some(_)) => html! { <><b class="not">{ "Not quite. " }</b>{ answer }</> },
         (_, None) => html! { <><b>{ "Right. " }</b>{ answer }</> },
@@ -92,7 +103,12 @@ fn verdict(lab: &Lab, quiz: &Quiz) -> Html {
 }
 
 /// Renders one choice, with its result once the answer is checked.
-fn choice(lab: &Lab, at: usize, choice: &Choice, link: &Scope<LabPage>) -> Html {
+fn choice(
+    lab: &Lab,
+    (at, choice): (usize, &Choice),
+    unjudged: bool,
+    link: &Scope<LabPage>,
+) -> Html {
     let (is_ticked, is_checked) = (lab.ticked.contains(&at), lab.explained.is_some());
     let several = lab.question.is_multi_select();
 
@@ -101,6 +117,7 @@ fn choice(lab: &Lab, at: usize, choice: &Choice, link: &Scope<LabPage>) -> Html 
     let is_right = if is_checked { lab.is_right(at) } else { None };
     // `is_right` judges the student, so it is also true of a false choice that was left unticked.
     let result = match (is_right, several, is_ticked) {
+        (Some(_), true, _) if unjudged => choice.fact.to_owned(),
         (Some(true), true, _) => format!("Right, {}", choice.fact),
         (Some(false), true, true) => format!("No, {}", choice.fact),
         (Some(false), true, false) => format!("Missed: {}", choice.fact),
@@ -110,10 +127,11 @@ fn choice(lab: &Lab, at: usize, choice: &Choice, link: &Scope<LabPage>) -> Html 
         (None, true, _) if is_checked => "Cannot tell".to_owned(),
         (Some(true), false, false) | (None, ..) => String::new(),
     };
-    let is_mistake = is_right == Some(false) && (several || is_ticked);
+    let is_mistake = is_right == Some(false) && (several || is_ticked) && !unjudged;
     let class = classes!(
         is_ticked.then_some("ticked"),
         is_mistake.then_some("mistake"),
+        (is_checked && choice.is_true == Some(true)).then_some("is-true"),
         (is_checked && is_right.is_none()).then_some("undecided"),
         (!several).then_some("round")
     );

@@ -77,15 +77,12 @@ pub(crate) fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
                 <p id="lab-error" class="lab-error" role="alert">{ sentence(&error.to_string()) }</p>
             }
             <div class="lab-key">
-                <div>
+                <div class="lab-help">
                     if lab.question == Question::Safety && lab.explained.is_some() {
                         <p><i class="lab-entry t1 safe"></i>{ "safe" }<i class="lab-entry t0 unsafe"></i>{ "can be overwritten" }</p>
                     }
                     if columns > NARROW_COLUMNS {
                         <p class="lab-narrow">{ format!("The logs go up to index {}. Scroll sideways for the rest.", layout.index(Index(columns as u64 - 1))) }</p>
-                    }
-                    if lab.logs() == Some(&Logs::figure_7()) {
-                        <p>{ "S1 is the figure’s top server, and S2 to S7 are its (a) to (f)." }</p>
                     }
                     <p>{ "Each box is an entry, and t2 means term 2. Press one to change it." }</p>
                     <p class="lab-wide">{ "Space goes to the next entry. Backspace removes an empty one." }</p>

@@ -5,13 +5,13 @@ use super::{LogViewer, Message};
 use crate::log_viewer::{LoadedLog, Row, SHOWN_MAX, Search};
 use raftbank_logs::{Format, Outcome};
 use raftbank_text::{count, thousands};
+use raftbank_ui::features::logs::LogRows;
+use raftbank_ui::features::logs::component::{self as logs, LogRowsView};
 use raftbank_ui::features::timeline::component::{TrackView, speeds};
 use raftbank_ui::features::workspace::axis::component::view;
 use raftbank_ui::features::workspace::axis::drawing::{Size, TimeView};
 use raftbank_ui::features::workspace::axis::svg::svg;
 use raftbank_ui::features::workspace::component::legend;
-use raftbank_ui::features::workspace::ledger::Ledger;
-use raftbank_ui::features::workspace::ledger::component::line;
 use raftbank_ui::model::command::Seek;
 use raftbank_ui::model::selection::Pane;
 use raftbank_ui::model::workspace::MessageKind as Kind;
@@ -29,16 +29,10 @@ const HATCH: &str = r#"<pattern id="hatch" width="6" height="6" patternUnits="us
 
 const UNKNOWN: &str = r#"<svg viewBox="0 0 14 14"><rect class="hatched" width="14" height="14" rx="3"/></svg>the logs don’t say"#;
 
-const LEDGER_LEGEND: &str = concat!(
-    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="commit-line" d="M1 13h12"/></svg>committed</em>"#,
-    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
-    r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
-);
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tab {
     Text,
-    Ledger,
+    Logs,
     SpaceTime,
     Unread,
 }
@@ -46,7 +40,7 @@ pub(crate) enum Tab {
 impl Tab {
     const ALL: [(Self, &str); 4] = [
         (Self::Text, "Log text"),
-        (Self::Ledger, "Ledger"),
+        (Self::Logs, "Logs"),
         (Self::SpaceTime, "Space-time"),
         (Self::Unread, "Unread lines"),
     ];
@@ -180,7 +174,7 @@ pub(crate) fn views(
     let pane = position.map(|position| {
         let (class, inside) = match tabs[position].0 {
             Tab::Text => ("log-text", text(log, link)),
-            Tab::Ledger => ("", html! { <Entries view={log.moment().view} /> }),
+            Tab::Logs => ("", html! { <Entries view={log.moment().view} /> }),
             Tab::SpaceTime => ("timeline", space_time(log, link)),
             Tab::Unread => ("", unread.unwrap_or_default()),
         };
@@ -219,26 +213,22 @@ fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
     let size = use_state_eq(|| (800, 200));
     let frame = use_size({
         let size = size.setter();
-        move |width, height| size.set((width as u32, height as u32))
+        move |width, height| {
+            let zoom = browser::text_zoom();
+            size.set(((width / zoom) as u32, (height / zoom) as u32));
+        }
     });
-    let ledger = Ledger::draw_partial(view, *size);
-    let has_long_names = view.servers.iter().any(|server| server.name.chars().count() > 3);
+    let rows = Rc::new(LogRows::of_parsed(view, *size));
     html! {
         <>
             <div class="view-filter">
-                if ledger.heights.iter().next().is_some() {
-                    <div class="view-legend" aria-hidden="true">
-                        { Html::from_html_unchecked(format!("{LEDGER_LEGEND}<em class=\"always\">{UNKNOWN}</em>").into()) }
-                    </div>
+                if rows.indexes.iter().next().is_some() {
+                    { logs::key(&rows) }
                 } else {
                     <span>{ "The logs don’t say which entries there are at this moment." }</span>
                 }
             </div>
-            <div ref={frame} class={classes!("blocks", has_long_names.then_some("long-names"))}>
-                <svg class="plot" role="grid" tabindex="0" aria-readonly="true" aria-label="All logs, aligned by index" height={ledger.high.to_string()}>
-                    { for ledger.lines.iter().enumerate().map(line) }
-                </svg>
-            </div>
+            <div ref={frame} class="blocks"><LogRowsView logs={rows} /></div>
         </>
     }
 }

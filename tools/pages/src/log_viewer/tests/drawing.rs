@@ -1,10 +1,9 @@
-//! The page's own diagram and ledger, drawn from a parsed log.
+//! The page's own diagram and logs, drawn from a parsed log.
 
 use raftbank_ui::features::diagram::motion::Dial;
 use raftbank_ui::features::diagram::{ClusterDiagram, draw};
-use raftbank_ui::features::workspace::ledger::Ledger;
+use raftbank_ui::features::logs::{CellState, LogRows};
 use raftbank_ui::model::selection::{DiagramState, Emphasis};
-use raftbank_ui::model::workspace::heights::BlocksPane;
 
 #[test]
 fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
@@ -26,7 +25,7 @@ fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
         draw::server(&diagram.servers[0], true, Dial::Still, &diagram.layout.sizes)
             .contains("&lt;b")
     );
-    let lines = Ledger::draw(&view, BlocksPane::default(), None).lines;
-    assert!(lines[1].cells[0].1.contains("block 1: term 4, not known to be committed"));
-    assert!(!lines[1].fixed.contains("<b>") && lines[2].cells.is_empty());
+    let rows = LogRows::of_parsed(&view, (900, 250)).rows;
+    assert_eq!(rows[0].cells[0].description, "<b>, block 1: term 4, not known to be committed");
+    assert!(rows[1].cells.iter().all(|cell| cell.state == CellState::Unknown));
 }

@@ -5,9 +5,9 @@ mod reported;
 
 use super::*;
 use raftbank_logs::{Examination, FileSet, Options, Outcome};
+use raftbank_ui::features::logs::{CellState, LogRows};
 use raftbank_ui::features::timeline::TrackMarker;
 use raftbank_ui::features::workspace::axis::drawing::{Size, TimeView};
-use raftbank_ui::features::workspace::ledger::Ledger;
 use raftbank_ui::features::workspace::spacetime::MarkKind;
 use raftbank_ui::model::command::Seek;
 use raftbank_ui::model::selection::Pane;
@@ -96,11 +96,11 @@ fn a_quiet_majority_keeps_its_leader_while_a_member_is_cut_off() {
 }
 
 #[test]
-fn the_ledger_distinguishes_unknown_from_missing_entries() {
+fn the_logs_distinguish_unknown_from_missing_entries() {
     let log = open("1 STORE S1 index=2 term=1\n2 STORE S2 index=1 term=1\n3 FOLLOW S3 term=1\n");
-    let ledger = Ledger::draw_partial(&log.moment().view, (900, 250));
-    let hatched = ledger.lines[1..].iter().map(|line| {
-        line.cells.iter().map(|(_, cell)| cell.contains("hatched")).collect::<Vec<_>>()
+    let rows = LogRows::of_parsed(&log.moment().view, (900, 250)).rows;
+    let hatched = rows.iter().map(|row| {
+        row.cells.iter().map(|cell| cell.state == CellState::Unknown).collect::<Vec<_>>()
     });
     assert_eq!(hatched.collect::<Vec<_>>(), [vec![true, false], vec![false], vec![true, true]]);
 }

@@ -1,4 +1,4 @@
-//! Renders the guide, with the headline that the tour's steps have too.
+//! Renders the guide in the sidebar.
 
 use super::GuidePage;
 use crate::features::attacks::SEQUENCE;

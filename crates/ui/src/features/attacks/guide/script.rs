@@ -6,11 +6,11 @@
 use super::moment::{Moment, Payment};
 use crate::features::chain_strip::hash::requirement;
 use crate::model::explanation::Explanation;
-use raftbank_scenario::Target;
 use crate::model::queries::votes_needed;
 use crate::model::standing::members;
 use crate::text::prose::{block, count_in_words, names, number};
 use raftbank_bank::base::{Index, ServerId};
+use raftbank_scenario::Target;
 use raftbank_sim::sim::World;
 use raftbank_text::capitalize;
 

@@ -1,5 +1,4 @@
-//! The Yew components of the blockchain strip: its title, its rows of cards, and the room around
-//! it.
+//! The Yew components of the blockchain strip: its title and its rows of cards.
 
 pub(crate) mod card;
 
@@ -8,55 +7,26 @@ use super::columns::Column;
 use super::hash::requirement;
 use super::{ForkRow, Strip};
 use crate::model::command::Command;
-use raftbank_scenario::Target;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::heights::Position;
 use crate::widgets::entry::term_tint;
 use crate::widgets::press::{on, press};
-use crate::widgets::size::use_size;
 use raftbank_bank::base::{Index, ServerId};
+use raftbank_scenario::Target;
 use std::ops::Range;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct RoomProps {
-    pub strip: Option<Rc<Strip>>,
+pub(crate) struct Props {
+    pub strip: Rc<Strip>,
     pub send: Callback<Command>,
-    pub children: Html,
-}
-
-/// Puts the strip under its children, and reports the room that they share.
-#[component]
-pub(crate) fn WithStrip(props: &RoomProps) -> Html {
-    let send = props.send.clone();
-    let room = use_size(move |width, height| {
-        if width > 0.0 && height > 0.0 {
-            let zoom = crate::platform::browser::text_zoom();
-            let (width, height) = ((width / zoom) as u32, (height / zoom) as u32);
-            send.emit(Command::Strip(StripCommand::Resize(width, height)));
-        }
-    });
-    html! {
-        <div ref={room} class="with-strip">
-            { props.children.clone() }
-            if let Some(strip) = &props.strip {
-                <StripView {strip} send={&props.send} />
-            }
-        </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct Props {
-    strip: Rc<Strip>,
-    send: Callback<Command>,
 }
 
 /// The strip as a CSS grid, whose columns the main row and a fork's row share.
 #[component]
-fn StripView(props: &Props) -> Html {
+pub(crate) fn StripView(props: &Props) -> Html {
     let (strip, send) = (&*props.strip, &props.send);
     let (layout, fork) = (strip.layout, strip.fork.as_ref());
     let [older, newer] = strip.chips();
@@ -100,7 +70,7 @@ fn StripView(props: &Props) -> Html {
     html! {
         <section {class} aria-label="Blockchain" ~style={style}>
             <header ~style={title_style.unwrap_or_default()}>
-                <h2 class={classes!((layout.is_narrow && (fork.is_some() || explains_nonce)).then_some("sr"))}>{ "Blockchain" }</h2>
+                <h2 class="sr">{ "Blockchain" }</h2>
                 if let Some((servers, shown)) = &strip.copy {
                     { copy_choice(servers, *shown, send) }
                 } else if let Some(fork) = fork.filter(|_| layout.is_narrow) {
@@ -129,10 +99,11 @@ fn StripView(props: &Props) -> Html {
 
 fn hint(strip: &Strip) -> &'static str {
     let has_payment = |card: &BlockCard| matches!(card.lines.first(), Some(Line::Payment { .. }));
-    if strip.cards.iter().any(has_payment) {
-        "Press a block to tamper with it."
-    } else {
-        "Each payment is mined into a block."
+    match (strip.cards.iter().any(has_payment), strip.layout.is_narrow) {
+        (true, false) => "Press a block to tamper with it.",
+        (true, true) => "Press one to tamper.",
+        (false, false) => "Each payment is mined into a block.",
+        (false, true) => "",
     }
 }
 
@@ -147,7 +118,7 @@ fn difficulty(bits: u8) -> String {
 fn columns(strip: &Strip, has_older: bool, has_newer: bool) -> String {
     let chip = |is_shown| if is_shown { " auto" } else { "" };
     // The columns stretch in proportion. Only full ones may shrink, which makes room for a chip
-    // with long indexes. `--u` is the stylesheet's unit: 16 pixels, or more on a projector.
+    // with long indexes. `--u` is the stylesheet's unit of 16 pixels.
     let track = |&Column { is_slim, width }: &Column| {
         let least = if is_slim { width } else { 0 };
         format!(" minmax(calc({least} * var(--u) / 16),{width}fr)")

@@ -6,18 +6,22 @@ use crate::features::compare::grid::{Cell, Column, Detail, Grid, Group, Row, Ser
 use crate::text::decimal::hundredths;
 use crate::widgets::entry::term_tint;
 use crate::widgets::{Glyph, Icon};
+use raftbank_scenario::Target;
 use yew::prelude::*;
 
 /// The accessible names of the two rows.
 const ROWS: [&str; 2] = ["Other branch", "Main chain"];
 
-pub(crate) fn view(grid: &Grid) -> Html {
+pub(crate) fn view(grid: &Grid, pointed: Option<Target>) -> Html {
     let columns = grid.columns.iter().map(|column| length(column.gap + column.width));
     let style =
         format!("grid-template-columns:{} minmax(0,1fr)", Vec::from_iter(columns).join(" "));
     let fork = grid.rows[0].cells.first().map_or(0, |cell| cell.column);
-    let rows =
-        grid.rows.iter().enumerate().map(|(at, grid_row)| row(at, grid_row, &grid.columns, fork));
+    let rows = grid
+        .rows
+        .iter()
+        .enumerate()
+        .map(|(at, grid_row)| row(at, grid_row, &grid.columns, fork, pointed));
     let has_no_fork = grid.rows[0] == Row::default() && grid.groups.is_empty();
     let class = classes!("heights-grid", has_no_fork.then_some("has-no-fork"));
     html! {
@@ -58,18 +62,30 @@ fn length(pixels: f64) -> String {
     format!("calc({}*var(--u))", hundredths(pixels / 16.0))
 }
 
-fn row(position: usize, row: &Row, columns: &[Column], fork: usize) -> Html {
+fn row(
+    position: usize,
+    row: &Row,
+    columns: &[Column],
+    fork: usize,
+    pointed: Option<Target>,
+) -> Html {
     // Each row has a line for its label above the line of its cards.
     let (label_line, line) = (2 * position + 1, 2 * position + 2);
     let before_fork: f64 = columns[..fork].iter().map(|column| column.gap + column.width).sum();
     let indent = length(before_fork + columns.get(fork).map_or(0.0, |column| column.gap));
-    let cells = row.cells.iter().map(|cell| view_cell(cell, &columns[cell.column], position, line));
+    let is_fork_pointed = position == 0 && pointed == Some(Target::Fork) && *row != Row::default();
+    let cells = row.cells.iter().map(|cell| {
+        let column = &columns[cell.column];
+        let index = pointed.and_then(Target::index);
+        let is_pointed = index.is_some_and(|index| (column.low..=column.high).contains(&index.0));
+        view_cell(cell, column, (position, line), is_pointed)
+    });
     let after = row.cells.last().map_or(0, |cell| cell.column + 1);
     let rest_of_row = format!("grid-area:{line}/{}/auto/-1", after + 1);
     html! {
         <>
             <p class="row-label" ~style={format!("grid-area:{label_line}/1/auto/-1;--indent:{indent}")}>
-                <span><b>{ &row.label.0 }</b>{ " " }{ &row.label.1 }</span>
+                <span><b class={is_fork_pointed.then_some("is-pointed")}>{ &row.label.0 }</b>{ " " }{ &row.label.1 }</span>
             </p>
             <div class="grid-row" role="group" aria-label={ROWS[position]}>{ for cells }</div>
             if let Some((first, second)) = &row.note {
@@ -85,7 +101,7 @@ fn row(position: usize, row: &Row, columns: &[Column], fork: usize) -> Html {
 }
 
 /// Renders a card at its place in the grid, with as much of its header as its column has room for.
-fn view_cell(cell: &Cell, column: &Column, row: usize, line: usize) -> Html {
+fn view_cell(cell: &Cell, column: &Column, (row, line): (usize, usize), is_pointed: bool) -> Html {
     let card = &cell.card;
     let style = match card.style {
         CardStyle::Main | CardStyle::Committed => "is-committed",
@@ -99,8 +115,14 @@ fn view_cell(cell: &Cell, column: &Column, row: usize, line: usize) -> Html {
     let numbers = numbers.map_or("", |(_, numbers)| numbers);
     let is_full = column.detail == Detail::Full;
     let has_title = is_full || column.detail == Detail::Title;
-    let class =
-        classes!("block-card", term_tint(card.term), style, link, (!has_title).then_some("brief"));
+    let class = classes!(
+        "block-card",
+        term_tint(card.term),
+        style,
+        link,
+        (!has_title).then_some("brief"),
+        is_pointed.then_some("is-pointed")
+    );
     let style = format!("grid-area:{line}/{};--link:{}", cell.column + 1, length(column.gap));
     html! {
         <div key={cell.first} {class} ~style={style} role="img" aria-label={card.name(&cell.title)} title={card.name(&cell.title)}>

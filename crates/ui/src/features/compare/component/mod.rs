@@ -14,6 +14,7 @@ use crate::platform::browser;
 use crate::text::decimal::whole;
 use crate::widgets::press::press;
 use crate::widgets::size::use_size;
+use raftbank_scenario::Target;
 use raftbank_text::thousands;
 use std::rc::Rc;
 use toolbar::Tab;
@@ -25,11 +26,13 @@ const FULL_ACCOUNTS_MAX: usize = 3;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub view: Rc<CompareView>,
+    #[prop_or_default]
+    pub pointed: Option<Target>,
     pub send: Callback<Command>,
 }
 
 #[component]
-pub(crate) fn CompareSides(Props { view, send }: &Props) -> Html {
+pub(crate) fn CompareSides(Props { view, pointed, send }: &Props) -> Html {
     let has_steps = view.options.step.is_some();
     let content = match &view.content {
         Content::Working(done) => html! {
@@ -43,7 +46,7 @@ pub(crate) fn CompareSides(Props { view, send }: &Props) -> Html {
             // During the guided steps or a lesson, the accounts cannot be pressed, and their one
             // or two payments need no totals.
             let send = (!has_steps && !view.is_in_lesson).then_some(send);
-            html! { for compared_side in &compared.sides { { side(compared_side, send) } } }
+            html! { for compared_side in &compared.sides { { side(compared_side, *pointed, send) } } }
         }
     };
     let tab = match (view.options.example, &view.other_run) {
@@ -88,7 +91,7 @@ pub(crate) fn Pane(props: &PaneProps) -> Html {
 }
 
 /// Renders one side. With `send` it has totals, and pressing an account opens its payment form.
-fn side(side: &Side, send: Option<&Callback<Command>>) -> Html {
+fn side(side: &Side, pointed: Option<Target>, send: Option<&Callback<Command>>) -> Html {
     let are_many = side.accounts.len() > FULL_ACCOUNTS_MAX;
     html! {
         <section class="side" aria-label={side.title}>
@@ -96,8 +99,8 @@ fn side(side: &Side, send: Option<&Callback<Command>>) -> Html {
                 <h2>{ side.title }</h2><p class="in-full">{ &side.rule.0 }</p><p class="in-short">{ &side.rule.1 }</p>
                 <>{ for send.map(|_| totals(side.totals)) }</>
             </header>
-            { grid::view(&side.grid) }
-            <div class={classes!("accounts", are_many.then_some("are-many"))}>{ for side.accounts.iter().map(|side_account| account(side_account, send)) }</div>
+            { grid::view(&side.grid, pointed) }
+            <div class={classes!("accounts", are_many.then_some("are-many"))}>{ for side.accounts.iter().map(|side_account| account(side_account, pointed, send)) }</div>
         </section>
     }
 }
@@ -114,8 +117,13 @@ fn totals(Totals { word, confirmed, reversed }: Totals) -> Html {
     }
 }
 
-fn account(account: &Account, send: Option<&Callback<Command>>) -> Html {
-    let class = classes!("account", account.has_lost.then_some("has-lost"));
+fn account(account: &Account, pointed: Option<Target>, send: Option<&Callback<Command>>) -> Html {
+    let is_pointed = pointed.is_some_and(|target| target.is_balance_of(account.client));
+    let class = classes!(
+        "account",
+        account.has_lost.then_some("has-lost"),
+        is_pointed.then_some("is-pointed")
+    );
     let content = html! {
         <>
             <b>{ account.client.to_string() }{ " " }if let Some(was) = &account.was { <s>{ was }</s>{ " " } }{ &account.balance }</b>

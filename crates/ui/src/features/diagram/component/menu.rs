@@ -1,15 +1,14 @@
 //! The Yew component of a server's menu: its place in the window, its focus and its keys.
 
-use super::DIAGRAM_ID;
 use crate::features::balances;
 use crate::features::diagram::geometry::{Point, Rect};
 use crate::features::diagram::menu::{MenuEntry, ServerMenu, corner};
 use crate::model::command::{Command, ServerMenuCommand};
 use crate::platform::browser;
+use crate::platform::listener::listen;
 use crate::text::decimal::tenths;
 use crate::widgets::press::on;
 use raftbank_bank::base::ServerId;
-use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,13 +17,13 @@ const BALANCES_ID: &str = "menu-balances";
 const CLOSE: Command = Command::ServerMenu(ServerMenuCommand::Close);
 
 #[derive(Properties, PartialEq)]
-pub(super) struct Props {
+pub(crate) struct Props {
     pub menu: ServerMenu,
     pub send: Callback<Command>,
 }
 
 #[component]
-pub(super) fn Menu(props: &Props) -> Html {
+pub(crate) fn Menu(props: &Props) -> Html {
     let (server, entries) = (props.menu.server, &props.menu.entries);
     use_effect_with(server, {
         let send = props.send.clone();
@@ -87,6 +86,7 @@ fn handle_key(event: &KeyboardEvent, server: ServerId, send: &Callback<Command>)
     let entry = browser::closest(event, "[role=menuitem]");
     let (first, last) = (entries.first_element_child(), entries.last_element_child());
     let next = match event.key().as_str() {
+        key if browser::turns_slides(key) => return,
         "ArrowDown" => entry.as_ref().and_then(Element::next_element_sibling).or(first),
         "ArrowUp" => entry.as_ref().and_then(Element::previous_element_sibling).or(last),
         "Home" => first,
@@ -102,22 +102,15 @@ fn handle_key(event: &KeyboardEvent, server: ServerId, send: &Callback<Command>)
     next.iter().for_each(browser::focus_on);
 }
 
-/// Closes the menu at a press on anything but itself and its server. Returns the function that
-/// stops listening.
+/// Closes the menu at a press on anything but itself and its server, until the result is called.
 fn close_on_press_outside(server: ServerId, send: Callback<Command>) -> impl FnOnce() {
-    const EVENT: &str = "pointerdown";
     let own = format!("{MENU}, {}", selector(server));
-    let listener = Closure::<dyn Fn(Event)>::new(move |event: Event| {
+    let listener = listen("pointerdown", move |event| {
         if browser::closest(&event, &own).is_none() {
             send.emit(CLOSE);
         }
     });
-    let window = browser::window();
-    let _ = window.add_event_listener_with_callback(EVENT, listener.as_ref().unchecked_ref());
-    move || {
-        let _ =
-            window.remove_event_listener_with_callback(EVENT, listener.as_ref().unchecked_ref());
-    }
+    move || drop(listener)
 }
 
 /// Returns the place of the rendered menu in the window.
@@ -125,16 +118,17 @@ fn measure(server: ServerId) -> Option<Point> {
     let bounds = |selector: &str| {
         browser::bounding_box(selector).map(|(x, y, width, height)| Rect::new(x, y, width, height))
     };
-    let shape = bounds(&format!("{} :is(.disc, .hex)", selector(server)))?;
+    let shape = bounds(&format!("{} :is(.disc, .hex)", selector(server)));
+    let shape = shape.or_else(|| bounds(&selector(server)))?;
     let disk = bounds(&format!("{} .tray", selector(server))).unwrap_or(shape);
     let root = browser::window().document()?.document_element()?;
     let window = Rect::new(0.0, 0.0, root.client_width().into(), root.client_height().into());
     Some(corner(bounds(MENU)?, shape, disk, window))
 }
 
-/// Returns the CSS selector of a server in the diagram.
+/// Returns the CSS selector of a server in the diagram, or of its name in the logs.
 fn selector(server: ServerId) -> String {
-    format!("#{DIAGRAM_ID} [data-server={server}]")
+    format!("#cluster [data-server={server}]")
 }
 
 fn position(at: Point) -> String {

@@ -9,19 +9,19 @@ mod paint;
 mod pay;
 
 pub(crate) use live::LiveDiagram;
+pub(crate) use menu::Menu;
 pub(crate) use pay::PayCard;
 
 use super::controls::Controls;
 use super::geometry::{Point, Rect};
 use crate::model::command::{Command, DiagramCommand, ServerMenuCommand};
-use crate::model::selection::{Pane, Selection};
+use crate::model::selection::{FAR_WIDTH, Pane, Selection};
 use crate::model::tamper::TamperCommand;
 use crate::platform::browser;
 use crate::text::decimal::hundredths;
 use crate::widgets::Icon;
 use crate::widgets::press::{on, press};
 use cards::ClientCard;
-use menu::Menu;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_sim::sim::Action;
 use std::rc::Rc;
@@ -187,9 +187,6 @@ pub(crate) fn DiagramPane(props: &Props) -> Html {
             if let Some(corner) = &controls.drag_hint {
                 <p class="corner-hint" ~style={position(corner)}>{ "Press a server to " }<br />{ "crash or move it." }</p>
             }
-            if let Some(menu) = &controls.menu {
-                <Menu key={menu.server.number()} menu={menu.clone()} {send} />
-            }
         </>
     }
 }
@@ -224,7 +221,8 @@ fn part_at(event: &PointerEvent) -> Option<Part> {
     };
     let is_near_shape =
         event.pointer_type() == "touch" && is_level_with(".disc, .hex", TOUCH_MARGIN)?;
-    if is_near_shape || !is_level_with(".tray", 0.0)? {
+    // A projector has neither the inspector's disk nor the Tamper panel.
+    if is_near_shape || browser::is_presenting() || !is_level_with(".tray", 0.0)? {
         return Some(Part::Shape);
     }
     Some(named(event, "data-block").map_or(Part::Disk, |index| Part::Block(Index(index))))
@@ -234,7 +232,11 @@ fn part_at(event: &PointerEvent) -> Option<Part> {
 fn place(svg: &NodeRef, event: &MouseEvent) -> Point {
     let Some(svg) = svg.cast::<Element>() else { return Point::default() };
     let pane = svg.get_bounding_client_rect();
-    let zoom = browser::text_zoom();
+    let zoom = if browser::is_presenting() {
+        pane.width() / f64::from(FAR_WIDTH)
+    } else {
+        browser::text_zoom()
+    };
     let x = f64::from(event.client_x()) - pane.left();
     let y = f64::from(event.client_y()) - pane.top();
     Point::new(x / zoom, y / zoom)
@@ -247,7 +249,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
-    let key = event.key();
+    let key = Some(event.key()).filter(|key| event.shift_key() || !browser::turns_slides(key))?;
     let server = named::<ServerId>(event, "data-server");
     if key == "Enter" || key == " " {
         return server.map(|server| Command::ServerMenu(ServerMenuCommand::Open(server)));

@@ -53,7 +53,7 @@ pub(crate) fn of(
     // already shows.
     let shows =
         |tab: Tab| ui_state.shows_workspace && ui_state.workspace.open.shown().contains(&tab);
-    if !shows(Tab::Chain) && !shows(Tab::Ledger) {
+    if !shows(Tab::Chain) && !shows(Tab::Logs) {
         inspector.chain = server::chain(simulation, id, ui_state.blocks_to, Some(index));
     }
     let (Some(block), Some(log)) = (held.and_then(Held::block), log) else { return inspector };

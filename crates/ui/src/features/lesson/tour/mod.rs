@@ -11,7 +11,6 @@
 //! Two steps also pause at [`stops`]. Those have no step numbers, which links and saved progress name.
 
 mod evidence;
-mod pointers;
 mod preparation;
 mod progress;
 mod slides;
@@ -28,10 +27,13 @@ use super::page::{StepPage, TourGuidance};
 use super::player::LessonPlayer;
 use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::{Command, LessonCommand, Travel};
+use crate::model::explanation::Explanation;
 use crate::model::standing::members;
+use evidence::{forgeable, stranded_leader};
 use progress::Stage;
 use raftbank_bank::disk::Disk;
 use raftbank_scenario::library::TOUR;
+use raftbank_scenario::{Pointer, Target};
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Mirror, Run, Simulation, World};
 use std::rc::Rc;
@@ -116,7 +118,7 @@ pub(super) fn narration(
     page.footer.buttons.pop();
     page.footer.buttons.push(next_or_skip(progress.result.is_some() || progress.has_stopped()));
     if progress.stage == Stage::Failed {
-        page.headline = BEYOND_REPAIR.to_owned();
+        page.explanation = Explanation::plain(BEYOND_REPAIR, "");
     }
 
     // The spotlight is on the only server. After Back, the others have joined.
@@ -128,7 +130,10 @@ pub(super) fn narration(
     page.title.text = format!("{}. {}", step + 1, title.trim_end_matches('.'));
     if let Some(stop) = &progress.stop {
         page.title.text += &format!(": {}", stop.kind.title());
-        page.headline = stop.kind.rule().to_owned();
+        page.explanation = stop.kind.rule();
+    } else if let Some(pointer) = page.explanation.pointer.take() {
+        let target = target(task, pointer.target, progress, world);
+        page.explanation.pointer = target.map(|target| Pointer { target, ..pointer });
     }
 
     // Hashes appear with the first payment, whose mining explains them.
@@ -137,12 +142,24 @@ pub(super) fn narration(
     page.tour = TourGuidance {
         feedback,
         prompt,
-        pointer: pointers::of(task, progress, simulation),
         has_tracker: !matches!(task, Task::Crash | Task::Election | Task::Forge),
         hides_terms: task < Task::Election,
         hides_hashes: task == Task::PayOnOneServer && !has_request,
     };
     page
+}
+
+/// Finds, in the visitor's bank, the thing that the tour's text points at in its own.
+fn target(task: Task, written: Target, progress: &TourProgress, world: &World) -> Option<Target> {
+    Some(match task {
+        Task::PayInPartition => stranded_leader(world).map_or(Target::Leader, Target::Server),
+        Task::Heal => {
+            let block = &progress.fork.as_ref()?.block;
+            Target::Block(block.height(), block.term())
+        }
+        Task::Forge => Target::Hash(forgeable(world)?.1),
+        _ => written,
+    })
 }
 
 /// Returns the sentence below the text of the visitor's step, or the result of a slide that has

@@ -6,12 +6,14 @@
 
 use super::evidence::is_waiting;
 use super::task::Task;
+use crate::model::explanation::Explanation;
 use crate::model::queries::{voters_up, votes_needed};
 use crate::model::standing::members;
 use crate::text::prose::{block, number};
 use raftbank_bank::base::{Endpoint, Index, Map, ServerId, Set, Term};
 use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::Message;
+use raftbank_scenario::Target;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::{Envelope, EventKind};
 use raftbank_text::list;
@@ -76,24 +78,28 @@ impl StopKind {
     }
 
     /// Returns the text that takes the place of the step's own.
-    pub(super) fn rule(self) -> &'static str {
+    pub(super) fn rule(self) -> Explanation {
         match self {
-            Self::Mining(_) => {
-                "To mine a block, a server tries numbers, called *nonces*, until the block’s \
-                 fingerprint, its *hash*, starts with enough zeros."
-            }
-            Self::Timeout(_) => {
-                "Without heartbeats, the timer rings run down. A server whose ring runs out becomes \
-                 a *candidate* in a new *term*."
-            }
-            Self::Votes(_) => {
-                "A server has one vote in each term. It goes to the first candidate that asks, \
-                 unless that one’s chain is behind."
-            }
-            Self::Majority => {
-                "A candidate with a majority of the votes becomes the leader. Its heartbeats refill \
-                 the others’ rings."
-            }
+            Self::Mining(index) => Explanation::pointing(
+                Target::Nonce(index),
+                "To mine a block, a server tries numbers, called [*nonces*].",
+                "It goes on until the block’s fingerprint, its *hash*, starts with enough zeros.",
+            ),
+            Self::Timeout(_) => Explanation::pointing(
+                Target::Term,
+                "A server whose ring runs out becomes a *candidate*.",
+                "Without heartbeats, the timer rings run down. Each election begins a new [*term*].",
+            ),
+            Self::Votes(_) => Explanation::pointing(
+                Target::Term,
+                "A server has one vote in each [term].",
+                "It goes to the first candidate that asks, unless that one’s chain is behind.",
+            ),
+            Self::Majority => Explanation::pointing(
+                Target::Leader,
+                "A majority of the votes makes a candidate the [leader].",
+                "Its heartbeats refill the others’ rings.",
+            ),
         }
     }
 

@@ -128,7 +128,8 @@ impl Visit {
         };
         assert_eq!(request, PlaybackRequest::Play, "no other bank is loaded");
         set_up(&mut self.player, &mut self.branches, &mut self.mirror);
-        let is_ready = self.player.is_done() || self.narration().headline != BEYOND_REPAIR;
+        let is_ready =
+            self.player.is_done() || self.narration().explanation.headline != BEYOND_REPAIR;
         assert!(is_ready, "step {}", self.player.step_index() + 1);
         self.assert_kept(&before);
     }
@@ -345,7 +346,7 @@ fn only_the_visitor_replaces_a_bank_that_is_beyond_repair() {
     visit.act_all("crash S1; edit S1 block/2 \"damaged\"");
     assert_eq!(visit.player.proceed(), PlaybackRequest::Play);
     set_up(&mut visit.player, &mut visit.branches, &mut visit.mirror);
-    assert_eq!(visit.narration().headline, BEYOND_REPAIR);
+    assert_eq!(visit.narration().explanation.headline, BEYOND_REPAIR);
     assert_eq!(visit.prompt(), "Go on with a new bank");
 
     let simulation = visit.branches.shown();
@@ -383,8 +384,11 @@ fn each_slide_waits_on_its_result() {
         assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay);
         let branches = replay(stop.part_of(&player.playback().run));
         let (simulation, world) = (branches.shown(), branches.shown().world());
-        let caption =
-            lesson::caption(&player, simulation).expect("the tour is open").into_step().headline;
+        let caption = lesson::caption(&player, simulation)
+            .expect("the tour is open")
+            .into_step()
+            .explanation
+            .headline;
         let leaders = raftbank_text::list_or_nobody(world.leaders().map(|leader| leader.id()));
         let cut = if is_cut(world) { ", cut" } else { "" };
         let forged = forgery(&player, world).and_then(|edit| edit.differences(&Logs::of(world)));

@@ -142,7 +142,7 @@ impl Component for RacePage {
                 { props.top.clone() }
                 <Pane name="The race" send={&props.send}>
                     <div class="compare-bar">{ toolbar::tabs(Tab::Race, &props.send) }</div>
-                    { picture::view(&race, pause) }
+                    { picture::view(&race, pause, None) }
                     <>{ for self.tally.map(|tally| sidebar::result(tally, self.watch.options)) }</>
                 </Pane>
                 <aside class="sidebar" aria-label="Sidebar" data-mode="race">

@@ -4,8 +4,8 @@
 use crate::features::chain_strip::card::CardState;
 use crate::features::diagram::{BlockState, ClusterDiagram, Tone};
 use crate::features::inspector::Inspector;
+use crate::features::logs::{LogRows, Options};
 use crate::features::workspace::chain::chain;
-use crate::features::workspace::ledger::ledger;
 use crate::model::selection::{DiagramState, Emphasis, Selection, UiState};
 use crate::model::standing::{Claim, Headline};
 use crate::model::workspace::heights::BlocksPane;
@@ -26,9 +26,11 @@ fn inspector(simulation: &Simulation, id: ServerId) -> String {
         .explanation
 }
 
-fn ledger_text(bank: &Branches) -> String {
-    let lines = ledger(bank, BlocksPane::default(), None).lines;
-    lines.into_iter().flat_map(|line| line.cells).map(|(_, cell)| cell).collect()
+fn logs_text(bank: &Branches) -> String {
+    LogRows::of(bank.shown(), &Options::default())
+        .cells()
+        .map(|cell| cell.description.as_str())
+        .collect()
 }
 
 #[test]
@@ -49,13 +51,13 @@ fn a_leader_with_three_of_four_followers_paused_commits_nothing() {
 
 #[test]
 fn without_a_leader_only_committed_blocks_are_agreed() {
-    let bank = old_blocks(4);
+    let bank = old_blocks(3);
     assert_eq!(bank.shown().world().leaders().count(), 0);
 
     let agreed = &chain(&bank, &UiState::default()).rows[0].blocks;
     assert_eq!(agreed.iter().map(|block| block.height).collect::<Vec<_>>(), [1]);
-    assert!(ledger_text(&bank).contains("S5, block 2: term 2"));
-    assert!(!ledger_text(&bank).contains("not the leader"));
+    assert!(logs_text(&bank).contains("S5, block 2: term 3"));
+    assert!(!logs_text(&bank).contains("not the leader"));
 }
 
 #[test]
@@ -136,7 +138,7 @@ fn check_leadership(simulation: &Simulation, diagram: &ClusterDiagram, context: 
 fn check_blocks(bank: &Branches, diagram: &ClusterDiagram, context: &str) {
     let (world, committed) = (bank.shown().world(), bank.shown().checkers().committed());
     let has_leader = world.leaders().next().is_some();
-    assert!(has_leader || !ledger_text(bank).contains("not the leader"), "{context}");
+    assert!(has_leader || !logs_text(bank).contains("not the leader"), "{context}");
     for block in &chain(bank, &UiState::default()).rows[0].blocks {
         let height = Index(block.height);
         let up = world.nodes().filter_map(|(_, node)| node.server());

@@ -108,9 +108,13 @@ pub(crate) fn chain(branches: &Branches, state: &UiState) -> Chain {
     let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
     let on_disk = edited.or_else(|| damaged_row(&view, &logs, &heights));
     let rows = [Some(agreed_row(&view, &main, &heights, agreed)), on_disk, differs];
+    let mut rows: Vec<Row> = rows.into_iter().flatten().collect();
+    for block in rows.iter_mut().flat_map(|row| &mut row.blocks) {
+        block.card.pointed = state.pointed.and_then(|target| block.card.part(target));
+    }
     Chain {
         balances: balances::after(&logs, index.map(Index), view.commit_index(), edit),
-        rows: rows.into_iter().flatten().collect(),
+        rows,
         dropped: dropped::branches(branches, &logs, excluded, selected),
         answer: state.workspace.search.answer.clone(),
         heights,

@@ -81,7 +81,7 @@ fn a_fork_is_listed_before_and_after_it_is_dropped() {
 fn assert_same_chain_as_the_strip(bank: &Bank, context: &str) {
     let state = UiState::default();
     let view = chain(bank, &state);
-    let mut cards = Strip::of(bank, &state, Display::Page).unwrap().cards;
+    let mut cards = Strip::of(bank, &state).unwrap().cards;
     cards.retain(|card| card.index > 0 && !matches!(card.state, CardState::Mining(_)));
     for block in &view.rows[0].blocks {
         if let Some(card) = cards.iter().find(|card| card.index == block.height) {

@@ -4,10 +4,10 @@ use super::browser::act;
 use super::tab::{Tab, signed};
 use crate::features::decisions::{Current, DecisionList};
 use crate::model::command::{Command, Travel};
-use raftbank_scenario::Target;
 use crate::model::queries::labels;
 use crate::model::shortcuts::Stride;
 use raftbank_bank::base::{Rule, ServerId};
+use raftbank_scenario::Target;
 use raftbank_sim::sim::Config;
 use test_effort::effort;
 
@@ -70,7 +70,7 @@ fn every_step_of_an_election_has_a_new_sentence_with_a_reason() {
             assert!(now.explanation.pointer.is_some() && now.reading.source.is_some(), "{now:?}");
             assert!(now.explanation.word_count() <= 50, "{now:?}");
             assert_eq!(
-                tab.controller.page().pointed,
+                tab.controller.page().state.pointed,
                 now.explanation.pointer.as_ref().map(|pointer| pointer.target)
             );
             before = said(&now);
@@ -99,7 +99,9 @@ fn a_stale_candidate_is_refused_for_its_log() {
         "S2 refuses to vote for S3. S3’s log ends at block 2, and S2’s at block 3 of the same term. \
          As leader, S3 could erase committed payments."
     );
-    assert!(matches!(tab.controller.page().pointed, Some(Target::Copy(id, _)) if id == server(3)));
+    assert!(
+        matches!(tab.controller.page().state.pointed, Some(Target::Copy(id, _)) if id == server(3))
+    );
     let bank = tab.controller.simulation();
     let labelled = labels::choose(bank.world(), &[]).into_iter();
     let mut reasons = labelled.filter_map(|message| labels::refusal(bank, message));

@@ -6,7 +6,6 @@ use crate::features::attacks::{Kind, SEQUENCE};
 use crate::features::chain_strip::{MemberBlocks, Strip};
 use crate::features::diagram::ClusterDiagram;
 use crate::model::command::Command;
-use raftbank_scenario::Target;
 use crate::model::selection::{DiagramState, Pane, Selection};
 use crate::model::shortcuts::Shortcut;
 use crate::model::tamper::TamperCommand;
@@ -14,6 +13,7 @@ use crate::platform::address::Display;
 use crate::runtime::controller::{Controller, Sidebar};
 use crate::runtime::session::tests::browser::Site;
 use raftbank_bank::base::{Index, Rule};
+use raftbank_scenario::Target;
 use raftbank_scenario::library::TOUR;
 use raftbank_sim::sim::Config;
 use test_effort::effort;
@@ -97,13 +97,7 @@ pub(super) fn is_ringed_on_a_phone(controller: &Controller) -> bool {
     let (emphasis, context) = (&controller.screen.state.emphasis, controller.page_context());
     let mut state = controller.screen.state.clone();
     state.strip.room = (390, 292);
-    let strip = Strip::build(
-        controller.branches(),
-        &state,
-        Display::Page,
-        MemberBlocks::Full,
-        context.pointed,
-    );
+    let strip = Strip::build(controller.branches(), &state, MemberBlocks::Full);
     let pane = Pane::new(390, if strip.is_some() { 196 } else { 292 });
     let diagram_state = DiagramState { pane, ..controller.diagram_state() };
     let diagram =
@@ -313,4 +307,20 @@ fn a_guide_that_was_left_is_one_line() {
     assert_eq!(link(&tab), None);
     tab.press("Hide the guide");
     assert_eq!(link(&tab).unwrap(), "Continue the guide, at step 3");
+}
+
+#[test]
+fn a_projector_has_the_guides_sentences_and_its_next() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.controller.send(Command::Display(Display::Lecture));
+    let mut counts = Vec::new();
+    watch_all(&mut tab, |tab| {
+        let (page, slide) = (guide(tab).unwrap(), tab.controller.page().slide.unwrap());
+        assert_eq!(slide.explanation, page.explanation);
+        if slide.next.as_ref().is_some_and(|(_, command)| *command == Command::NextAttack) {
+            counts.push(slide.count.clone());
+        }
+    });
+    counts.dedup();
+    assert_eq!(counts.last().map(String::as_str), Some("Step 9 of 9"), "{counts:?}");
 }

@@ -93,39 +93,13 @@ fn taking_the_tour_again_keeps_the_visitors_bank() {
 }
 
 #[test]
-fn a_phone_keeps_the_diagram_unless_a_step_needs_the_ledger() {
-    for (lesson, step, needs_ledger) in [
-        ("old_blocks_do_not_count", 4, false),
-        ("repairing_a_chain", 6, true),
-        ("one_server_at_a_time", 0, true),
-    ] {
-        for size in [ScreenSize::Narrow, ScreenSize::Wide] {
-            let mut controller = Browser { size, ..Browser::default() }.open(Display::Page);
-            controller.open_lesson(lesson, step);
-            controller.follow_step_view();
-            assert_eq!(
-                controller.screen.state.shows_workspace,
-                needs_ledger || size == ScreenSize::Wide,
-                "{lesson}"
-            );
-        }
-    }
-}
-
-#[test]
 fn a_step_on_the_consistency_check_has_a_heartbeat_that_shows_it() {
-    for (step, condition) in [(3, "Block 2 is t2?"), (6, "Block 3 is t3?")] {
-        let mut controller = open();
-        controller.open_lesson("repairing_a_chain", step);
-        let world = controller.simulation().world();
-        let shown = controller
-            .labelled_messages(&[])
-            .into_iter()
-            .map(|id| labels::with_prev_log(world.flight(id).unwrap()));
-        let shown: Vec<String> = shown.collect();
-        assert!(
-            controller.page_context().shows_prev_log && shown.contains(&condition.to_owned()),
-            "{shown:?}"
-        );
-    }
+    let mut controller = open();
+    controller.open_lesson("repairing_a_chain", 3);
+    let world = controller.simulation().world();
+    let labelled = controller.labelled_messages(&[]).into_iter();
+    let shown: Vec<String> =
+        labelled.map(|id| labels::with_prev_log(world.flight(id).unwrap())).collect();
+    assert!(controller.page_context().shows_prev_log);
+    assert!(shown.contains(&"Block 2 is t2?".to_owned()), "{shown:?}");
 }

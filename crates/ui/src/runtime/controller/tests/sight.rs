@@ -38,6 +38,7 @@ impl View {
             &page.status,
             page.card().map(|card| &card.name),
             page.state.tampering.is_some(),
+            page.details.logs.is_some(),
             page.compare.as_ref().map(|view| view.options),
             page.comparison.is_some(),
             controller.session.listing().open,

@@ -3,12 +3,16 @@
 use super::browser::Browser;
 use super::browser::act;
 use crate::features::diagram::{ClusterDiagram, Tone};
-use crate::model::command::{Command, LessonCommand};
+use crate::model::command::{Command, LessonCommand, ServerMenuCommand};
 use crate::model::queries::Condition;
+use crate::model::selection::Selection;
 use crate::model::shortcuts::{self, Focus, GROUPS, Press};
 use crate::platform::address::Display;
-use crate::runtime::controller::Controller;
+use crate::runtime::controller::{Controller, Slide};
+use crate::text::typeset::typeset;
+use raftbank_bank::base::{MessageId, ServerId};
 use raftbank_scenario::library::{LIBRARY, TOUR};
+use std::rc::Rc;
 use test_effort::effort;
 
 /// Lets a slide play, and returns its caption and result once it has stayed at rest for a while.
@@ -22,7 +26,7 @@ fn resting_slide(controller: &mut Controller) -> String {
     assert_eq!(controller.now(), rested_at);
     let narration = controller.step();
     let result = narration.tour.feedback.as_deref().expect("the bank shows the slide's subject");
-    format!("{} {result}", narration.headline).replace('\u{a0}', " ")
+    format!("{} {result}", narration.explanation.headline).replace('\u{a0}', " ")
 }
 
 #[test]
@@ -81,7 +85,7 @@ fn an_options_number_chooses_it_once() {
             press_key(&mut controller, later);
         }
         assert_eq!(controller.player().chosen(), Some(option));
-        assert!(controller.step().explanation.is_some());
+        assert!(controller.step().verdict.is_some());
     }
 }
 
@@ -153,4 +157,91 @@ fn the_picture_of_a_question_passes_no_verdict() {
         }
     }
     assert!(questions > 0);
+}
+
+fn slide(controller: &Controller) -> Rc<Slide> {
+    controller.page().slide.expect("the projector has a slide")
+}
+
+#[test]
+fn a_revealed_answer_has_its_reason_and_a_wrong_choice_has_its_own() {
+    let lesson = question();
+    let asked = lesson.player().step().unwrap().question.clone().unwrap();
+    let wrong = (asked.right + 1) % asked.answers.len();
+    let reason = |option: usize| typeset(asked.answers[option].because.as_ref().unwrap());
+    assert_eq!(slide(&lesson).verdicts, []);
+    for (key, options) in [
+        ("ArrowRight".to_owned(), vec![asked.right]),
+        ((asked.right + 1).to_string(), vec![asked.right]),
+        ((wrong + 1).to_string(), vec![asked.right, wrong]),
+    ] {
+        let mut controller = question();
+        press_key(&mut controller, &key);
+        controller.watch();
+        let shown: Vec<String> =
+            slide(&controller).verdicts.iter().map(|(_, text)| text.clone()).collect();
+        assert_eq!(shown, Vec::from_iter(options.into_iter().map(reason)), "{key}");
+    }
+}
+
+#[test]
+fn one_key_returns_from_whatever_was_pressed_to_the_same_slide() {
+    let server = ServerId::new(2).unwrap();
+    let presses: [fn(&Controller, ServerId) -> Command; 5] = [
+        |_, server| Command::ServerMenu(ServerMenuCommand::Open(server)),
+        |_, server| Command::Select(Some(Selection::Server(server))),
+        |controller, _| {
+            Command::Select(Some(Selection::Message(controller.labelled_messages(&[])[0])))
+        },
+        |_, server| {
+            Command::All(vec![act("crash S3"), Command::Select(Some(Selection::Server(server)))])
+        },
+        |_, _| Command::Learn,
+    ];
+    for (number, press) in presses.into_iter().enumerate() {
+        let mut controller = Browser::default().open(Display::Lecture);
+        controller.open_lesson("who_may_lead", 0);
+        let before = slide(&controller);
+        controller.send(press(&controller, server));
+        assert_eq!(slide(&controller).back.as_ref().unwrap().0, "back to the slide");
+        press_key(&mut controller, "ArrowLeft");
+        controller.watch();
+        assert_eq!(slide(&controller), before, "press {number}");
+    }
+}
+
+#[test]
+fn a_pressed_message_says_what_its_receiver_decides() {
+    let mut controller = Browser::default().open(Display::Lecture);
+    controller.open_lesson("who_may_lead", 0);
+    let world = controller.simulation().world();
+    let is_for_s2 = |id: &MessageId| world.flight(*id).unwrap().to.to_string() == "S2";
+    let request = controller.labelled_messages(&[]).into_iter().find(is_for_s2).unwrap();
+    controller.send(Command::Select(Some(Selection::Message(request))));
+    let shown = slide(&controller);
+    assert_eq!(shown.explanation.headline, "S3 asks S2 for its vote.");
+    assert!(shown.explanation.reason.contains("refuse"), "{shown:?}");
+    assert!(shown.buttons.iter().any(|button| button.name == "Drop it"));
+}
+
+#[test]
+fn a_lessons_last_slide_leads_to_the_next_lesson() {
+    let mut controller = Browser::default().open(Display::Lecture);
+    controller.open_lesson("terms", usize::MAX);
+    let expected = ("Next: Who may lead".to_owned(), Command::OpenLesson("who_may_lead"));
+    assert_eq!(slide(&controller).next, Some(expected));
+}
+
+#[test]
+fn only_the_lab_stays_open_in_presentation_mode() {
+    let mut controller = Browser::default().open(Display::Page);
+    controller.send(Command::Lab(None));
+    for display in [Display::Lecture, Display::Page, Display::Lecture] {
+        controller.send(Command::Display(display));
+        assert!(controller.navigation.tool.is_some());
+    }
+    controller.send(Command::Grade);
+    assert_eq!(controller.screen.display, Display::Page);
+    controller.send(Command::Display(Display::Lecture));
+    assert_eq!(controller.navigation.tool, None);
 }

@@ -68,7 +68,7 @@ fn the_first_payment_explains_the_nonce_while_it_counts_up() {
     controller.skip_ms(1);
     let card = newest(&controller);
     assert!(matches!(card.state, CardState::Mining(_)) && card.nonce > 0);
-    assert!(controller.step().headline.contains("nonces"));
+    assert!(controller.step().explanation.headline.contains("nonces"));
 
     controller.send(NEXT);
     let card = newest(&controller);
@@ -237,10 +237,18 @@ fn every_step_and_stop_points_at_something_that_a_phone_shows() {
     let check = |controller: &mut Controller| {
         controller.refresh();
         let step = controller.step();
-        let pointer = step.tour.pointer.expect("it points");
-        assert!(pointer.split(&step.headline).is_some(), "{pointer:?}");
+        let pointer = step.explanation.pointer.expect("it points");
+        assert!(
+            pointer
+                .split(&step.explanation.headline)
+                .or(pointer.split(&step.explanation.reason))
+                .is_some(),
+            "{pointer:?}"
+        );
         assert!(is_ringed_on_a_phone(controller), "{pointer:?}");
-        assert!(controller.screen.announcement.starts_with(&prose::plain(&step.headline)));
+        assert!(
+            controller.screen.announcement.starts_with(&prose::plain(&step.explanation.headline))
+        );
     };
     (0..8).for_each(|step| check(&mut tour_at(step)));
 

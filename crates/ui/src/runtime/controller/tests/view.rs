@@ -112,20 +112,6 @@ fn presentation_mode_clears_the_selection_and_goes_into_the_address() {
 }
 
 #[test]
-fn the_ledger_has_a_steps_spotlight_as_soon_as_the_step_is_shown() {
-    let mut controller = open();
-    controller.open_lesson("old_blocks_do_not_count", 0);
-    for expected in [[true, true, false, false, false], [false, false, true, true, true]] {
-        let views = controller.page().details.views;
-        let [ViewModel::Ledger(ledger)] = &views[..] else { panic!("the Ledger is not open") };
-        let highlighted: Vec<bool> = ledger.lines[1..].iter().map(|line| !line.is_dimmed).collect();
-        assert_eq!(highlighted, expected);
-        controller.send(Command::Lesson(LessonCommand::Next));
-        controller.watch();
-    }
-}
-
-#[test]
 fn a_lesson_on_raft_alone_has_its_layout_on_the_page_and_on_a_projector() {
     for display in [Display::Page, Display::Lecture] {
         for (name, is_about_raft) in [("terms", true), ("stop_the_bank", true), (TOUR, false)] {

@@ -65,7 +65,7 @@ fn bobs_card(session: &Session) -> u64 {
 fn fork_note(session: &Session) -> String {
     let mut state = UiState::default();
     state.strip.room = (928, 596);
-    Strip::of(&session.run.branches, &state, Display::Page).unwrap().fork.unwrap().note
+    Strip::of(&session.run.branches, &state).unwrap().fork.unwrap().note
 }
 
 /// Takes the alarm's way out with a double press. Checks that every server then commits payments,

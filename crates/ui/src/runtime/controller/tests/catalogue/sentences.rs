@@ -120,6 +120,7 @@ fn narration(page: &PageModel, lines: &mut Vec<String>) {
             Narration::Receipt(_) | Narration::Lesson(_) => (&None, &[][..]),
         };
     lines.extend(explanation.clone());
+    lines.extend(page.narration.step().map(|step| step.explanation.reason.clone()));
     if let Some(DecisionList { current, lines: latest }) = page.decisions.as_deref() {
         lines.extend(current.iter().map(|Current { explanation, .. }| {
             format!("paused: {} {}", explanation.headline, explanation.reason)

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::model::shortcuts::Stride;
-use raftbank_scenario::library::LIBRARY;
+use raftbank_scenario::library;
 
 fn standing(controller: &mut Controller) -> String {
     controller.page().marking.unwrap().standing
@@ -82,13 +82,23 @@ fn lessons_with_the_same_questions_share_no_answer_and_an_old_one_goes_to_the_fi
 fn the_right_answers_that_a_release_stored_are_right_in_every_lesson() {
     let released = include_str!("../../../../../../../tests/data/grade/answer_keys.txt");
     let (mut answers, mut progress, mut expected) = (String::new(), String::new(), Vec::new());
-    for (entry, line) in
-        LIBRARY.iter().zip(released.lines()).filter(|(_, line)| !line.contains("[]"))
+    // Those releases did not have the lesson on Figure 7.
+    for line in released
+        .lines()
+        .filter(|line| !line.contains("[]") && !line.starts_with("logs_that_differ"))
     {
-        let (questions, right) = line.split_once(' ').unwrap().1.split_once(' ').unwrap();
+        let (name, key) = line.split_once(' ').unwrap();
+        let (entry, (questions, right)) =
+            (library::find(name).unwrap(), key.split_once(' ').unwrap());
         let lesson = prepared(entry.text());
         let asking = lesson.steps().enumerate().filter(|(_, shown)| shown.step.question.is_some());
-        for ((step, _), option) in asking.zip(right.matches(char::is_numeric)) {
+        // Their Figure 8 had one more step between its questions.
+        let steps: Vec<usize> = if name == "old_blocks_do_not_count" {
+            vec![2, 4]
+        } else {
+            asking.map(|(step, _)| step).collect()
+        };
+        for (step, option) in steps.into_iter().zip(right.matches(char::is_numeric)) {
             answers += &format!("{questions} {step} {option}\n");
         }
         progress += &format!("{} 1 8\n", entry.name);

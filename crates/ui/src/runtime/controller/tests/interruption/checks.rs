@@ -116,12 +116,15 @@ pub(super) fn sentences(tab: &Tab, view: &View) -> Checked {
         Sidebar::Guide(guide) => guide.explanation.pointer.as_ref(),
         Sidebar::Narration => match page.current_decision() {
             Some(current) => current.explanation.pointer.as_ref(),
-            None => page.narration.step().and_then(|step| step.tour.pointer.as_ref()),
+            None => page.narration.step().and_then(|step| step.explanation.pointer.as_ref()),
         },
         _ => None,
     };
-    if page.pointed.is_some() && page.pointed != pointer.map(|pointer| pointer.target) {
-        return Err(format!("{:?} is ringed, and the sentence has {pointer:?}", page.pointed));
+    if page.state.pointed.is_some() && page.state.pointed != pointer.map(|pointer| pointer.target) {
+        return Err(format!(
+            "{:?} is ringed, and the sentence has {pointer:?}",
+            page.state.pointed
+        ));
     }
     match CLAIMS.iter().find(|(words, is_true)| view.sidebar.contains(words) && !is_true(tab)) {
         Some((words, _)) => Err(format!("the sidebar says “{words}”, which is false")),

@@ -1,6 +1,6 @@
-//! Renders the Log view: a search field, a download menu and the list of events.
+//! Renders the Events view: a search field, a download menu and the list of events.
 
-use super::{Before, Line, Log};
+use super::{Before, Events, Line};
 use crate::features::workspace::WorkspaceCommand;
 use crate::model::command::{Command, Download};
 use crate::model::workspace::QueryEdit;
@@ -13,7 +13,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Renders the view around its `lines`, which the caller memoises.
-pub(crate) fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
+pub(crate) fn events_view(log: &Events, lines: Html, send: &Callback<Command>) -> Html {
     let query = &log.query;
     let command_for = |edit| Command::Workspace(WorkspaceCommand::Query(edit));
     let oninput =
@@ -29,7 +29,7 @@ pub(crate) fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html
     });
     html! {
         <>
-            <div class="view-filter" role="toolbar" aria-label="Log">
+            <div class="view-filter" role="toolbar" aria-label="Events">
                 <label class="find">
                     { Icon::Search.view() }
                     <input type="search" value={query.text.clone()} {oninput} aria-label="Find in the log" autocomplete="off" spellcheck="false"
@@ -51,7 +51,7 @@ pub(crate) fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html
 
 /// Renders the entry above the first line: a button for older lines, or the reason why there are
 /// none.
-fn before(log: &Log, older: Callback<MouseEvent>) -> Html {
+fn before(log: &Events, older: Callback<MouseEvent>) -> Html {
     let content = match log.before {
         Before::Older => {
             html! { <button type="button" data-repeats="" onclick={older}>{ "Older lines" }</button> }
@@ -64,7 +64,7 @@ fn before(log: &Log, older: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders the lines. Only the newest is a tab stop, and the arrow keys reach the others.
-pub(crate) fn lines(log: &Log) -> Html {
+pub(crate) fn lines(log: &Events) -> Html {
     let newest = log.lines.last().map(|line| line.event);
     let line = |line: &Line| {
         let class = classes!(

@@ -1,6 +1,6 @@
-//! Tests of the Log view model: which events are listed, searching and highlighting.
+//! Tests of the Events view model: which events are listed, searching and highlighting.
 
-use super::{Before, Log, PAGE_LINES, Query, log};
+use super::{Before, Events, PAGE_LINES, Query, events};
 use crate::features::workspace::testing::{Bank, act, advance, bank};
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::{Needs, leader_id};
@@ -23,14 +23,14 @@ fn eventful_run() -> Bank {
 }
 
 /// Builds the view model for a search text and a selection.
-fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Log {
+fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Events {
     let mut watch = UiState::default();
     watch.workspace.query = Query { text: text.to_owned(), everything, pages: 1 };
     watch.selection = selection;
-    log(bank.shown(), &watch)
+    events(bank.shown(), &watch)
 }
 
-fn lines(log: &Log) -> String {
+fn lines(log: &Events) -> String {
     let line = |line: &super::Line| {
         let sign = if line.is_selected { "*" } else { " " };
         format!("{sign} {} {}: {}\n", line.time, line.source, line.text)
@@ -97,7 +97,7 @@ fn search_filters_the_lines() {
 fn the_event_jumped_to_is_always_listed() {
     let bank = eventful_run();
     let watch = UiState { jumped: Some(5), ..UiState::default() };
-    let shown = log(bank.shown(), &watch);
+    let shown = events(bank.shown(), &watch);
     assert!(shown.lines.iter().any(|line| line.event == 5 && line.is_here));
 }
 

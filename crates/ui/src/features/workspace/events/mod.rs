@@ -1,4 +1,4 @@
-//! The Log view: a searchable list of the run's events, one line each.
+//! The Events view: a searchable list of the run's events, one line each.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
@@ -27,9 +27,9 @@ use std::ops::Range;
 const PAGE_LINES: usize = 80;
 const PAGE_EVENTS_MAX: usize = 5_000;
 
-/// View model of the Log view.
+/// View model of the Events view.
 #[derive(Debug, Default, PartialEq)]
-pub(crate) struct Log {
+pub(crate) struct Events {
     /// Matching events, oldest first.
     pub lines: Vec<Line>,
     pub before: Before,
@@ -69,7 +69,7 @@ pub(crate) struct Line {
 }
 
 /// Builds the list of the newest events that match the query.
-pub(crate) fn log(simulation: &Simulation, state: &UiState) -> Log {
+pub(crate) fn events(simulation: &Simulation, state: &UiState) -> Events {
     let (trace, query) = (simulation.trace(), &state.workspace.query);
     let wanted = SearchTerms::new(&query.text);
     let selection = state.selection;
@@ -80,11 +80,11 @@ pub(crate) fn log(simulation: &Simulation, state: &UiState) -> Log {
         place.and_then(|(server, index)| simulation.world().server(server)?.block_at(index));
     let hash = block.map(Block::hash);
     let is_here = |event: &Event| state.jumped == Some(event.id.0);
-    let mut log = Log {
+    let mut log = Events {
         before: if trace.forgotten() > 0 { Before::Forgotten } else { Before::Nothing },
         query: query.clone(),
         servers: simulation.world().nodes().map(|(id, _)| id).collect(),
-        ..Log::default()
+        ..Events::default()
     };
     let refused = refused_requests(simulation.world());
     let mut refused: Set<RequestId> = refused.iter().map(|(_, state)| state.request.id).collect();
