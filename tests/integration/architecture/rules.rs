@@ -39,7 +39,7 @@ const PAGE: [&str; 7] = ["platform", "text", "widgets", "model", "features", "ru
 
 /// Path prefixes of the files that may use browser crates, besides components. The page's other
 /// files are tested natively.
-const BROWSER_PATHS: [&str; 13] = [
+const BROWSER_PATHS: [&str; 14] = [
     "main.rs",
     "root.rs",
     "styles.rs",
@@ -47,6 +47,7 @@ const BROWSER_PATHS: [&str; 13] = [
     "platform/browser",
     "platform/compression.rs",
     "platform/crash_journal.rs",
+    "platform/listener.rs",
     "platform/tools.rs",
     "platform/worker.rs",
     "widgets/",

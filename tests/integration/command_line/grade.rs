@@ -47,7 +47,7 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
         Dave                          cannot be read: it answers the questions of another version of the lesson                            link 7
 
         Missed by 1 of 2: Who may lead, step 1
-          S3 missed block 2, and S1, the leader, has crashed. S3 starts term 2 and asks for votes. Does S2 vote for S3?
+          S3, which missed block 2, starts term 2 and asks for votes. S1, the leader, has crashed. A new leader needs two of the three votes, so everything depends on S2. Does S2 vote for S3?
              1 #####      right No, S3 is behind
              0                  No, S2 ignores S3 and stays in term 1
              0                  Yes, S2 has not voted in term 2 yet
@@ -55,7 +55,7 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
           #lesson=who_may_lead&step=1&view=lecture
 
         Missed by 1 of 2: Who may lead, step 4
-          S2 has crashed, and S1 is connected again. S1 starts term 3 and asks S3 for its vote. Does S3 vote for S1?
+          S1 starts term 3 and asks S3 for its vote. S2 has crashed, and S1 is connected again. Only two servers are running, so S1 can't win without S3. Does S3 vote for S1?
              1 #####            Yes, S1's chain is longer
              0                  Yes, S1's term 3 is the highest
              1 #####      right No, S3's last block is newer

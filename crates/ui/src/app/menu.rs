@@ -55,7 +55,7 @@ fn entries() -> [Entry; 12] {
         entry(Bank, "Settings", "servers, delay, difficulty", show(Panel::Settings)),
         entry(Bank, "Your banks", "open, rename, delete", show(Panel::Banks)),
         entry(Bank, "Workspace", "logs, charts, links", Some(Command::ShowWorkspace(true))),
-        entry(Bank, "Channel log", "every message", Some(Command::SearchLog(Query::channel()))),
+        entry(Bank, "Channel log", "every message", Some(Command::SearchEvents(Query::channel()))),
         Entry { key: Some("/"), ..entry(Page, "Search commands", "", None) },
         on_desktop(entry(Page, "Presentation mode", "larger text", Some(present))),
         on_desktop(entry(Page, "Print", "this lesson or moment", Some(Command::Print(true)))),

@@ -223,7 +223,10 @@ pub(crate) fn App() -> Html {
                 <RacePage fragment={fragment.clone()} width={page.compare_width} top={top.clone()}
                     sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
             } else if let Some(learn) = &page.learn {
-                <main key="learn" class="page">{ top.clone() }<LearnPage learn={learn.clone()} send={&send} /></main>
+                <main key="learn" class="page">
+                    { top.clone() }<LearnPage learn={learn.clone()} send={&send} />
+                    if let Some(slide) = &page.slide { { projector::way_back(slide, &send) } }
+                </main>
             } else if let Some(slide) = &page.slide {
                 { projector::view(page, slide, &send) }
             } else {

@@ -59,3 +59,12 @@ pub(crate) fn view(page: &PageModel, slide: &Slide, send: &Callback<Command>) ->
         </main>
     }
 }
+
+/// Renders the key that leads from Learn back to the slide.
+pub(super) fn way_back(slide: &Slide, send: &Callback<Command>) -> Html {
+    html! {
+        <footer class="slide-keys">
+            if let Some((words, command)) = &slide.back { { key_button("←", words, press(send, command.clone())) } }
+        </footer>
+    }
+}

@@ -72,7 +72,7 @@ pub(crate) enum Command {
     /// Opens a client's payment form, or closes it.
     Pay(Option<ClientId>),
     /// Opens the workspace's event log with this query.
-    SearchLog(Query),
+    SearchEvents(Query),
     ChooseFile,
     /// Opens the log viewer in place of the bank.
     LogViewer,

@@ -6,7 +6,7 @@ use raftbank_raft::Position;
 use raftbank_raft::base::{Index, Term};
 
 fn answers(logs: &Logs) -> (String, u64) {
-    (words::names(&logs.electable()), Safety::of(logs).unwrap().index().0)
+    (words::names_in(logs.layout(), &logs.electable()), Safety::of(logs).unwrap().index().0)
 }
 
 #[test]

@@ -33,7 +33,7 @@ const DERIVED: [(&str, &[&str]); 9] = [
     ("choosing_the_timeout", &["1.2"]),
     ("what_a_server_saves", &["0"]),
     ("nonce_and_difficulty", &["12", "41"]),
-    ("confirmations_and_the_double_spend", &["17.7%", "4.2%"]),
+    ("confirmations_and_the_double_spend", &["100%"]),
     ("what_the_work_is_for", &["30", "41"]),
     // Tampering with a message adds 1 to its amount.
     ("tampering", &["11"]),
@@ -267,7 +267,7 @@ fn each_planted_contradiction_is_found() {
         ("one_bank_five_servers", "payment in block 3", "payment in block 4", "block 4"),
         ("one_bank_five_servers", "pay Carol 20", "pay Carol 25", "carol 25"),
         ("terms", "has won term 2", "has won term 3", "term 3"),
-        ("confirmations_and_the_double_spend", "succeeds 20%", "succeeds 22%", "22%"),
+        ("confirmations_and_the_double_spend", "chances are 7%", "chances are 9%", "9%"),
     ] {
         let entry = find(name).unwrap();
         let faults = faults(entry, &entry.text().replace(right, wrong));

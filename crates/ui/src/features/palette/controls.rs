@@ -92,7 +92,7 @@ pub(crate) fn downloads() -> [Entry; 3] {
 /// Lists the entries for what a server has recorded: its saved state and its log.
 pub(crate) fn records(server: ServerId) -> [Entry; 3] {
     let (state, log) = (format!("{server}’s saved state"), format!("{server}’s log"));
-    let open = Command::SearchLog(Query::server(server));
+    let open = Command::SearchEvents(Query::server(server));
     [
         download(&state, "as JSON", "disk storage persistent", Download::Persisted(server)),
         Entry { also: "server", ..entry(Group::Show, Icon::Show, &log, "its events", open) },

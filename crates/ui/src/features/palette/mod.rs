@@ -72,14 +72,14 @@ pub(crate) enum Group {
     Do,
     Learn,
     Show,
-    Log,
+    Events,
 }
 
 impl Group {
-    pub(crate) const ALL: [Self; 4] = [Self::Do, Self::Learn, Self::Show, Self::Log];
+    pub(crate) const ALL: [Self; 4] = [Self::Do, Self::Learn, Self::Show, Self::Events];
 
     pub(crate) fn name(self) -> &'static str {
-        ["Do", "Learn", "Show", "Log"][self as usize]
+        ["Do", "Learn", "Show", "Events"][self as usize]
     }
 
     /// Returns the most results that the group shows.
@@ -159,10 +159,10 @@ fn best_match(found: &[Found], typed: &str) -> usize {
     }
     let terms = SearchTerms::new(typed);
     // The best rank wins, and on a tie anything but a lesson. A definition and the entry that
-    // searches the log quote the query, so they would always match.
+    // searches the events quote the query, so they would always match.
     let ranks = entries()
         .enumerate()
-        .filter(|(_, entry)| entry.group != Group::Log && !is_definition(entry));
+        .filter(|(_, entry)| entry.group != Group::Events && !is_definition(entry));
     let ranks = ranks.filter_map(|(position, entry)| {
         Some((rank(entry.texts(), &terms)?, entry.group == Group::Learn, position))
     });

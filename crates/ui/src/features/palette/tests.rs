@@ -165,6 +165,7 @@ fn a_newcomers_words_find_their_part_of_the_page() {
         ("original, original setup, the original's set-up", "Three servers, slow network"),
         ("paper, raft as in the paper, figure 2, pre-vote, check-quorum", "Raft as in the paper"),
         ("pre-vote, check-quorum, extensions", "Rules"),
+        ("ledger", "Logs"),
         ("blockchain, blocks", "Chain"),
         ("channel, channel log", "Channel log"),
         ("s3 log", "S3’s log"),
@@ -191,7 +192,7 @@ fn a_newcomers_words_find_their_part_of_the_page() {
     assert_eq!(chosen(&world, "statement").command, Command::Pay(ClientId::new(1)));
     assert_eq!(chosen(&world, "seed").name, "Start again");
     assert_eq!(chosen(&world, "chaos").command, Command::Show(Some(Panel::Network)));
-    assert_eq!(chosen(&world, "ledger").name, "Logs");
+    assert_eq!(chosen(&world, "logs").name, "Logs");
     assert_eq!(chosen(&world, "journal").command, Command::Show(Some(Panel::Glossary)));
     assert_eq!(chosen(&world, "tutorial").command, Command::OpenLesson(library::TOUR));
     assert_eq!(chosen(&world, "speed").command, Command::AutoSpeed(true));

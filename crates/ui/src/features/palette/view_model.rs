@@ -50,12 +50,12 @@ pub(crate) fn entries(world: &World, offered: &[ServerAction], typed: &str) -> V
     entries.extend(controls::downloads());
     entries.extend(world.nodes().flat_map(|(id, _)| controls::records(id)));
 
-    // Any text can be searched for in the log.
+    // Any text can be searched for in the events.
     if !typed.is_empty() {
-        let name = format!("Find “{typed}” in the log");
+        let name = format!("Find “{typed}” in the events");
         let find = Query::find(typed);
         let about = "every event so far";
-        let entry = entry(Group::Log, Icon::Find, &name, about, Command::SearchLog(find));
+        let entry = entry(Group::Events, Icon::Find, &name, about, Command::SearchEvents(find));
         entries.push(Entry { also: "log", ..entry });
     }
     entries

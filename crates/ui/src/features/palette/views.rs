@@ -47,7 +47,7 @@ pub(crate) fn entries() -> Vec<Entry> {
     let diagram = Command::Download(Download::Diagram);
     let projector = Command::Display(Display::Lecture);
     show("Workspace", "every log and message", "", Command::ShowWorkspace(true));
-    show("Channel log", "every message", "network", Command::SearchLog(Query::channel()));
+    show("Channel log", "every message", "network", Command::SearchEvents(Query::channel()));
     show("Change Raft", "edit a rule of Figure 2", "script exam what if", Command::Change(None));
     for tool in TOOLS {
         show(tool.name, tool.about, tool.keywords, tool.command);

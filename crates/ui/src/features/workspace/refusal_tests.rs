@@ -149,12 +149,13 @@ fn the_logs_mark_each_outcome() {
     act(&mut crashed, "crash S2");
     let banks = [answered(10), paying(10, 165), answered(150), crashed, mixed];
     expect![[r#"
-        S2, block 2: term 1, 1 payment, committed ["payment-mark"] false
-        S2, block 2: term 1, 1 payment, not known to be committed ["pending-mark"] false
-        S2, block 2: term 1, 1 payment, 1 refused: insufficient funds, committed ["refused-mark"] true
-        S2, block 2: term 1, 1 payment, 1 refused: insufficient funds, committed ["refused-mark"] true
-        S2, block 3: term 1, 2 payments, 1 refused: insufficient funds, committed ["payment-mark", "refused-mark"] true
-    "#]].assert_eq(&banks.iter().map(newest).collect::<String>());
+        S2, block 2: term 1, Alice → Bob 10, committed
+        S2, block 2: term 1, Alice → Bob 10, not known to be committed
+        S2, block 2: term 1, Alice → Bob 150, refused: insufficient funds, committed
+        S2, block 2: term 1, Alice → Bob 150, refused: insufficient funds, committed
+        S2, block 3: term 1, Alice → Bob 150 +1, refused: insufficient funds, committed
+    "#]]
+    .assert_eq(&banks.iter().map(newest).collect::<String>());
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Puts a single event into words, for the Log and for a step that decides nothing.
+//! Puts a single event into words, for the Events view and for a step that decides nothing.
 
 use crate::model::queries::action_text;
 use crate::model::queries::messages::{drop_reason, name, with_article};

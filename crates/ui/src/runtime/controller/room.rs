@@ -88,7 +88,7 @@ impl Room {
                 Self::SIDEBAR
             }
             ShowWorkspace(true) => Self { needs_sheet: true, ..Self::CLUSTER },
-            Workspace(_) | SearchLog(_) | Search(_) => Self::CLUSTER,
+            Workspace(_) | SearchEvents(_) | Search(_) => Self::CLUSTER,
             Display(self::Display::Lecture) => {
                 Self { closes_tool: ClosedTools::AllButLab, ..Self::CLUSTER }
             }

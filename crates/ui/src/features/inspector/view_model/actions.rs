@@ -38,9 +38,9 @@ pub(crate) fn is_possible(world: &World, button: &ActionButton) -> bool {
 }
 
 pub(crate) fn server_log(id: ServerId) -> ActionButton {
-    ActionButton::show(format!("{id}’s log"), vec![Command::SearchLog(Query::server(id))])
+    ActionButton::show(format!("{id}’s log"), vec![Command::SearchEvents(Query::server(id))])
 }
 
 pub(crate) fn channel_log() -> ActionButton {
-    ActionButton::show("Channel log", vec![Command::SearchLog(Query::channel())])
+    ActionButton::show("Channel log", vec![Command::SearchEvents(Query::channel())])
 }

@@ -19,10 +19,15 @@ pub(crate) const SECTIONS: [Section; 6] = [
                 "the cluster, here with Raft as in the paper; after a step, another run",
             ),
             ("seek seed 1-99 where S1 leads within 2s", "finds a seed for a lucky event"),
-            ("step \"S1 leads.\"", "a sentence for the reader"),
+            ("label S1 \"(a)\"", "a mark beside a server's log, as in a paper's figure"),
+            ("step \"S1 leads.\"\nbecause \"It won.\"", "a short statement, and its reason"),
+            (
+                "point \"S1\" at S1",
+                "links these words to a thing: a server, a client, S1 log, S1 block 2, block 2, S2 nextIndex, leader, followers, term or logs",
+            ),
             ("spotlight S1 Alice", "highlights servers and clients"),
-            ("caption \"A leader.\"", "its short form, for a projector"),
-            ("show ledger", "opens a view: ledger, chain, compare, or race 30% 5"),
+            ("caption \"A leader.\"", "replaces the statement on a projector"),
+            ("show ledger", "shows the logs; or chain, compare, or race 30% 5"),
             ("expect S1 leads", "what must be true now"),
             (
                 "predict \"Who leads next?\"\nanswer \"Nobody\" if no leader\nanswer \"Another\" if a leader intended\nbecause \"They vote.\"",

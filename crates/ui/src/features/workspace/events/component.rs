@@ -32,8 +32,8 @@ pub(crate) fn events_view(log: &Events, lines: Html, send: &Callback<Command>) -
             <div class="view-filter" role="toolbar" aria-label="Events">
                 <label class="find">
                     { Icon::Search.view() }
-                    <input type="search" value={query.text.clone()} {oninput} aria-label="Find in the log" autocomplete="off" spellcheck="false"
-                        placeholder="Find in the log: S2 leader, block 8 …" />
+                    <input type="search" value={query.text.clone()} {oninput} aria-label="Find an event" autocomplete="off" spellcheck="false"
+                        placeholder="Find an event: S2 leader, block 8 …" />
                 </label>
                 <button type="button" aria-pressed={query.everything.to_string()} onclick={press(send, everything)}
                     title="Show heartbeats and timers, too">{ "Every event" }</button>
