@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
 /** An alarm for an accident, such as a large new dependency. Raise it rather than complicate the code. */
-const LIMIT_KB = 2100;
+const LIMIT_KB = 2200;
 
 /**
  * The files that a first visit does not load: the side tools and the licence notices are fetched when
