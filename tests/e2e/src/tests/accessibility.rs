@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// The views of the workspace.
 pub(crate) const VIEWS: [&str; 9] =
-    ["Ledger", "Chain", "Follow", "Space-time", "History", "Charts", "Links", "Log", "Safety"];
+    ["Logs", "Chain", "Follow", "Space-time", "History", "Charts", "Links", "Events", "Safety"];
 
 /// axe-core finds no serious violation in any sidebar panel, the diagram, the timeline, any
 /// workspace view or the palette. Checks both color schemes, at desktop and phone width.

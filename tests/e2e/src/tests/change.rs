@@ -166,7 +166,7 @@ pub(crate) async fn a_script_that_exceeds_a_limit_is_refused(page: &Page) {
 }
 
 pub(crate) async fn a_lesson_leads_to_the_change_of_its_rule(page: &Page) {
-    page.go(&format!("{}#lesson=old_blocks_do_not_count&step=7", page.address())).await;
+    page.go(&format!("{}#lesson=old_blocks_do_not_count&step=8", page.address())).await;
     page.sidebar().button("Next").click().await;
     page.sidebar().named("Change this rule").click().await;
     page.region("Result").shows("Commit any entry that a majority stores").await;

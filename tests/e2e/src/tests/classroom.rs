@@ -1,4 +1,4 @@
-//! Tests of the features for teachers: lessons with workspace views and several runs, homework
+//! Tests of the features for teachers: lessons with views and several runs, homework
 //! links, links to a step, worksheets, the projector and the lesson editor.
 
 use e2e::Page;
@@ -57,7 +57,7 @@ async fn is_visible(page: &Page, selector: &str) -> bool {
     page.run(script, vec![json!(selector)]).await == true
 }
 
-/// By touch, on a phone: a step can open a workspace view without hiding the lesson's controls, and
+/// By touch, on a phone: a step can show the logs without hiding the lesson's controls, and
 /// Next and Back move between the lesson's two runs.
 pub(crate) async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
     const NEXT: &str = ".sidebar .footer .button:last-child";
@@ -66,19 +66,19 @@ pub(crate) async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
     open_lesson(page, "").await;
     let sidebar = page.sidebar();
     sidebar.named("Step 1 of 2").appears().await;
-    assert!(is_visible(page, ".workspace").await && is_visible(page, NEXT).await);
-    page.assert_accessible("html", "a step shows the Ledger").await;
+    assert!(is_visible(page, ".log-rows").await && is_visible(page, NEXT).await);
+    page.assert_accessible("html", "a step shows the logs").await;
     page.tap(".answer-option").await;
     sidebar.shows("Right. Nothing tells it otherwise.").await;
     page.tap(NEXT).await;
     sidebar.named("Step 2 of 2").appears().await;
     assert_eq!(page.state().await["servers"].as_array().map(Vec::len), Some(3));
-    assert!(!is_visible(page, ".workspace").await && !is_visible(page, ".top .off").await);
+    assert!(!is_visible(page, ".log-rows").await && !is_visible(page, ".top .off").await);
     page.tap(".sidebar .footer .button").await;
     sidebar.named("Step 1 of 2").appears().await;
-    assert!(is_visible(page, ".workspace").await && is_visible(page, ".top .off").await);
+    assert!(is_visible(page, ".log-rows").await && is_visible(page, ".top .off").await);
     page.tap(".sidebar .out").await;
-    page.wait_until("the view is closed", async || !is_visible(page, ".workspace").await).await;
+    page.wait_until("the view is closed", async || !is_visible(page, ".log-rows").await).await;
 }
 
 /// A challenge is solved with the mouse and shared as a link. Opening the link grades the solution
@@ -196,7 +196,7 @@ pub(crate) async fn the_projector_shows_a_quiz(page: &Page) {
           .filter((it) => parseFloat(getComputedStyle(it).fontSize) * (it.getScreenCTM?.().a ?? 1) < 27)
           .map((it) => it.textContent)";
     const RIGHT_ANSWER: &str =
-        "return document.querySelector('.options .right span')?.textContent ?? null";
+        "return document.querySelector('.answer-option.right')?.textContent ?? null";
     page.set_viewport(1920, 1080).await;
     open_lesson(page, "&view=lecture").await;
     page.sidebar().shows("It steps down").await;
@@ -204,9 +204,10 @@ pub(crate) async fn the_projector_shows_a_quiz(page: &Page) {
     assert_eq!(page.run(RIGHT_ANSWER, vec![]).await, json!(null));
     page.type_keys(&char::from(Key::PageDown).to_string()).await;
     page.wait_until("the answer is shown", async || {
-        page.run(RIGHT_ANSWER, vec![]).await == "It does"
+        page.run(RIGHT_ANSWER, vec![]).await.as_str().is_some_and(|text| text.contains("It does"))
     })
     .await;
+    page.sidebar().shows("Nothing tells it otherwise.").await;
     assert_eq!(page.run(SMALL_TEXT, vec![]).await, json!([]));
     page.assert_accessible("html", "a quiz on a projector").await;
 }

@@ -109,7 +109,7 @@ pub(crate) async fn patched_drawings_equal_new_ones(page: &Page) {
         return [...nodes].map((it) => [it.namespaceURI, it.nodeName, attributes(it), it.textContent].join())";
     start_load(page).await;
     for (view, drawing, action) in [
-        ("Ledger", ".plot", "isolate S1"),
+        ("Logs", ".log-rows", "isolate S1"),
         ("Space-time", ".diagram > svg", "crash S2"),
         ("History", ".diagram > svg", "heal"),
     ] {

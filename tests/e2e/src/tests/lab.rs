@@ -142,7 +142,7 @@ pub(crate) async fn a_text_in_the_paste_form_is_kept(page: &Page) {
     logs.button("Paste").click().await;
     logs.any("textbox").fill(TEXT).await;
     logs.button("Figure 7").click().await;
-    logs.text_field("S7, index 1").appears().await;
+    logs.text_field("(f), index 1").appears().await;
     page.reload().await;
     logs.button("Your earlier logs").click().await;
     logs.button("Use these logs").appears().await;
@@ -150,7 +150,7 @@ pub(crate) async fn a_text_in_the_paste_form_is_kept(page: &Page) {
 
     logs.button("Delete them").click().await;
     logs.button("Cancel").click().await;
-    logs.text_field("S7, index 1").appears().await;
+    logs.text_field("(f), index 1").appears().await;
     assert!(!logs.button("Your earlier logs").exists().await);
 }
 
@@ -254,7 +254,7 @@ pub(crate) async fn back_and_forward_stay_on_the_site(page: &Page) {
     page.reload().await;
     sidebar.named("Step 2 of").appears().await;
     page.client().forward().await.unwrap();
-    page.region("Logs").text_field("S7, index 11").appears().await;
+    page.region("Logs").text_field("(f), index 11").appears().await;
 }
 
 /// Browsers limit how often a page may change its address. The last edit still reaches it, survives

@@ -186,7 +186,7 @@ pub(crate) async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.set_viewport(768, 1024).await;
     page.button("More").click().await;
     page.sidebar().named("Workspace").click().await;
-    page.region("Workspace").shows("Ledger").await;
+    page.region("Workspace").shows("Logs").await;
 
     // The menu also opens on a screen that has no sidebar.
     page.open_from_learn("Log viewer").await;

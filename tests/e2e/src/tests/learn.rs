@@ -72,7 +72,7 @@ pub(crate) async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
     page.assert_no_violations().await;
 }
 
-/// On the projector, a presentation clicker's keys move through a lesson's short captions.
+/// On the projector, a presentation clicker's keys move through a lesson's statements.
 pub(crate) async fn a_clicker_steps_through_a_lesson(page: &Page) {
     let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
@@ -80,7 +80,7 @@ pub(crate) async fn a_clicker_steps_through_a_lesson(page: &Page) {
     learn.named("Two leaders at once").click().await;
     sidebar.button("Leave").appears().await;
     page.open_from_menu("Presentation mode").await;
-    sidebar.shows("One bank, two leaders.").await;
+    sidebar.shows("The network is partitioned, and each side has a leader.").await;
     let press = async |key: Key, until: &str| {
         page.wait_until(until, async || {
             page.type_keys(&char::from(key).to_string()).await;
@@ -88,10 +88,10 @@ pub(crate) async fn a_clicker_steps_through_a_lesson(page: &Page) {
         })
         .await;
     };
-    press(Key::PageDown, "Two of five are not enough.").await;
-    press(Key::PageUp, "One bank, two leaders.").await;
-    press(Key::Right, "Two of five are not enough.").await;
-    press(Key::Left, "One bank, two leaders.").await;
+    press(Key::PageDown, "S2 has put her payment into block 2").await;
+    press(Key::PageUp, "The network is partitioned, and each side has a leader.").await;
+    press(Key::Right, "S2 has put her payment into block 2").await;
+    press(Key::Left, "The network is partitioned, and each side has a leader.").await;
     page.assert_no_violations().await;
 }
 

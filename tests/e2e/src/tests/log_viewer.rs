@@ -20,10 +20,10 @@ pub(crate) async fn violations_in_a_log_are_shown(page: &Page) {
     assert_eq!(page.run(is_wide, vec![]).await, json!(true), "the diagram has the bank's place");
     page.assert_no_violations().await;
 
-    page.find("tab", "Ledger").click().await;
+    page.find("tab", "Logs").click().await;
     page.find("grid", "All logs, aligned by index").appears().await;
     page.find("tab", "Log text").click().await;
-    page.find("searchbox", "Find in the log").fill("s2 grant").await;
+    page.find("searchbox", "Find an event").fill("s2 grant").await;
     page.find("tabpanel", "Log text").shows("10 lines").await;
     // The Home key.
     page.find("slider", "Moment").press("\u{e011}").await;

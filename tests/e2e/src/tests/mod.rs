@@ -27,6 +27,7 @@ mod input;
 mod lab;
 mod layout;
 mod learn;
+mod lecture;
 mod log_viewer;
 mod lose_money;
 mod manual;
@@ -131,6 +132,11 @@ pub(crate) const TESTS: &[Test] = tests![
     readable::overlapping_and_clipped_texts_are_noticed,
     readable::the_ring_keeps_its_places,
     readable::the_tour_waits_for_each_move,
+    lecture::the_strip_switches_to_the_logs,
+    lecture::figure_8_is_presented_with_both_endings,
+    lecture::one_key_returns_from_a_press_to_the_slide,
+    lecture::the_lab_is_presented_between_two_lessons,
+    lecture::the_guide_is_presented,
     decisions::an_election_by_hand_is_explained,
     decisions::an_election_by_hand_is_explained_on_a_phone,
     decisions::a_message_and_a_server_give_the_same_reason,
@@ -159,7 +165,7 @@ pub(crate) const TESTS: &[Test] = tests![
     branches::two_branches_are_compared,
     clock::no_pause_is_silent,
     clock::a_calm_bank_rests,
-    workspace::the_ledger_shows_all_logs,
+    workspace::the_workspace_shows_all_logs,
     refusals::refused_payments_look_refused,
     workspace::a_stored_block_is_tampered_with,
     chain_strip::a_block_is_tampered_with_in_place [Mission],

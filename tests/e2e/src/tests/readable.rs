@@ -55,21 +55,15 @@ pub(crate) async fn no_text_overlaps_or_is_clipped(page: &Page) {
         page.open_card("Bob").await;
         assert_readable(page, "a branch with three groups and an open card").await;
 
-        page.open_tab("Ledger").await;
+        page.open_tab("Logs").await;
         assert_readable(page, "the workspace").await;
         page.type_keys("w").await;
     }
 
-    // The Ledger lists the members, and follows the spotlight from one step to the next.
+    // The logs list the members.
     page.go(&format!("{}#lesson=changing_the_members&step=4", page.address())).await;
-    page.region("Workspace").shows("1 of 3 old").await;
+    page.region("Logs").shows("1 of 3 old").await;
     assert_readable(page, "a joint configuration").await;
-    page.sidebar().button("Next").click().await;
-    page.sidebar().shows("lists only the new members").await;
-    for list in ["#picture .server", ".plot [role=row]"] {
-        let faded = "return [...document.querySelectorAll(arguments[0])].map((server) => server.matches('.faint'))";
-        assert_eq!(page.run(faded, vec![json!(list)]).await, json!([false, false, true, false]));
-    }
 
     // A challenge has a button on every link, also between two followers.
     page.go(&format!("{}#lesson=stop_the_bank", page.address())).await;

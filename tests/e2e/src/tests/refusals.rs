@@ -15,9 +15,9 @@ pub(crate) async fn refused_payments_look_refused(page: &Page) {
     page.run(PAY, vec![]).await;
     let workspace = page.region("Workspace");
 
-    page.open_tab("Ledger").await;
+    page.open_tab("Logs").await;
     workspace
-        .named("S1, block 2: term 1, 1 payment, 1 refused: insufficient funds")
+        .named("S1, block 2: term 1, Carol → Alice 150, refused: insufficient funds")
         .appears()
         .await;
 

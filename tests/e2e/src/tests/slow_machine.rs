@@ -151,8 +151,8 @@ pub(crate) async fn a_slow_workspace_keeps_every_field(page: &Page) {
     .await;
     workspace.named("S1 to S2: 25–45 ms").appears().await;
 
-    page.open_tab("Log").await;
-    let search = workspace.find("searchbox", "Find in the log");
+    page.open_tab("Events").await;
+    let search = workspace.find("searchbox", "Find an event");
     search.appears().await;
     without_rendering(page, async || {
         search.fill("leader").await;

@@ -1,19 +1,19 @@
-//! Tests of the workspace's views: Ledger, Chain, Space-time, History, Charts, Links, Log and
+//! Tests of the workspace's views: Logs, Chain, Space-time, History, Charts, Links, Events and
 //! Follow.
 
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::json;
 
-/// The Ledger shows all logs side by side. A block is selected with the mouse, and its neighbours
+/// The first view shows all logs side by side. A block is selected with the mouse, and its neighbours
 /// with the keyboard.
-pub(crate) async fn the_ledger_shows_all_logs(page: &Page) {
+pub(crate) async fn the_workspace_shows_all_logs(page: &Page) {
     page.leader_in_real_time().await;
     for amount in 1..=3 {
         page.pay("Alice", "Bob", amount).await;
     }
     page.button("Pause").click().await;
-    page.open_tab("Ledger").await;
+    page.open_tab("Logs").await;
     let logs = page.region("Workspace").find("grid", "All logs, aligned by index");
     logs.named("S1, block 2: ").click().await;
     let inspector = page.region("Inspector");
@@ -29,7 +29,7 @@ pub(crate) async fn the_ledger_shows_all_logs(page: &Page) {
     inspector.shows("Alice to Bob, 3").await;
 
     page.run("raftbank.act('crash S3')", vec![]).await;
-    logs.named("S3 crashed").appears().await;
+    logs.named("Server S3, crashed").appears().await;
     page.assert_no_violations().await;
 }
 
@@ -204,8 +204,8 @@ pub(crate) async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
     workspace.button(&format!("{back}: 10–30 ms")).appears().await;
     direction.shows("cut").await;
 
-    page.open_tab("Log").await;
-    workspace.find("searchbox", "Find in the log").fill("cut link").await;
+    page.open_tab("Events").await;
+    workspace.find("searchbox", "Find an event").fill("cut link").await;
     workspace.list("Events").shows(&format!("The link from {outgoing} is cut")).await;
     page.pay("Alice", "Bob", 5).await;
     page.open_tab("Follow").await;

@@ -25,9 +25,18 @@ const IN_FLIGHT: u64 = 200;
 /// Duration of each measurement.
 const SECONDS: u64 = 8;
 
-/// The views of the workspace.
-const VIEWS: [&str; 9] =
-    ["Ledger", "Chain", "Follow", "Space-time", "History", "Charts", "Links", "Log", "Safety"];
+/// The views of the workspace, each with its tab's id, which earlier builds have too.
+const VIEWS: [(&str, &str); 9] = [
+    ("Logs", "ledger"),
+    ("Chain", "chain"),
+    ("Follow", "follow"),
+    ("Space-time", "spacetime"),
+    ("History", "history"),
+    ("Charts", "charts"),
+    ("Links", "links"),
+    ("Events", "log"),
+    ("Safety", "safety"),
+];
 
 /// Window size that fits two views side by side.
 const WINDOW: (u32, u32) = (1920, 1080);
@@ -93,12 +102,13 @@ pub(crate) fn measure(bench: &mut Bench) {
         for speed in ["1/50 speed", "1× speed"] {
             page.find("combobox", "Speed").choose(speed).await;
             samples.push((format!("{speed}, without the workspace"), sample_frames(page).await));
-            page.open_tab(VIEWS[0]).await;
-            for pair in VIEWS.windows(2) {
+            page.open_tab("Chain").await;
+            open_view(page, VIEWS[0].1).await;
+            for [(earlier, _), (later, id)] in VIEWS.array_windows() {
                 // The previous view stays open.
-                page.open_tab(pair[1]).await;
-                samples
-                    .push((format!("{speed}, {}", pair.join(" and ")), sample_frames(page).await));
+                open_view(page, id).await;
+                let label = format!("{speed}, {earlier} and {later}");
+                samples.push((label, sample_frames(page).await));
             }
             page.type_keys("w").await;
         }
@@ -115,6 +125,10 @@ pub(crate) fn measure(bench: &mut Bench) {
             None,
         );
     }
+}
+
+async fn open_view(page: &Page, id: &str) {
+    page.run("document.getElementById(`tab-${arguments[0]}`).click()", vec![id.into()]).await;
 }
 
 async fn in_flight(page: &Page) -> u64 {

@@ -97,7 +97,7 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
 
     // The servers' logs in that partition.
     page.set_viewport(1440, 900).await;
-    page.open_tab("Ledger").await;
+    page.open_tab("Logs").await;
     page.settle().await;
     save("docs/images/workspace.png", page.screenshot().await)?;
     // This key closes the Workspace.
@@ -143,7 +143,8 @@ async fn take_pictures_of_links(page: &Page) -> io::Result<()> {
     page.set_viewport(1280, 720).await;
     let lesson = "lesson=two_leaders_at_once";
     save_link(page, lesson, "It has to wait, and she hears nothing", "lesson").await?;
-    save_link(page, &format!("{lesson}&step=2&view=lecture"), "Two of five", "presentation").await
+    let slide = "lesson=old_blocks_do_not_count&step=3&view=lecture";
+    save_link(page, slide, "block 2 committed?", "presentation").await
 }
 
 /// Opens a link, and saves its picture under this name once the page shows the text.
