@@ -53,6 +53,7 @@ impl Shape {
         let row_max = match options.place {
             Place::Strip => 30.0,
             Place::Workspace => 48.0,
+            Place::Main if is_narrow => 50.0,
             Place::Main => 84.0,
         };
         let share = (height - HEADINGS) / view.servers.len().max(1) as f64;

@@ -15,6 +15,9 @@ const MAIN_FRAME: (u32, u32) = (40, 112);
 const NARROW_MAIN_FRAME: (u32, u32) = (20, 84);
 const PROJECTED_MAIN_FRAME: (u32, u32) = (48, 60);
 
+/// The height that a phone has for the rows while a question is open. They keep it in the other steps.
+const NARROW_MAIN_HEIGHT: u32 = 272;
+
 /// The width of the strip's margins and switch, on a laptop and on a phone.
 const STRIP_FRAME: u32 = 124;
 const NARROW_STRIP_FRAME: u32 = 24;
@@ -80,12 +83,12 @@ impl Controller {
 
     fn main_size(&self) -> (u32, u32) {
         let (width, height) = self.screen.state.strip.room;
-        let frame = match self.screen.display {
-            Display::Lecture => PROJECTED_MAIN_FRAME,
-            _ if width < NARROW => NARROW_MAIN_FRAME,
-            _ => MAIN_FRAME,
+        let (frame, height_max) = match self.screen.display {
+            Display::Lecture => (PROJECTED_MAIN_FRAME, height),
+            _ if width < NARROW => (NARROW_MAIN_FRAME, NARROW_MAIN_HEIGHT),
+            _ => (MAIN_FRAME, height),
         };
-        (width.saturating_sub(frame.0), height.saturating_sub(frame.1))
+        (width.saturating_sub(frame.0), height.saturating_sub(frame.1).min(height_max))
     }
 
     /// Returns the room of the logs in the strip, if there is a strip.
