@@ -76,7 +76,7 @@ pub(crate) async fn figure_8_is_presented_with_both_endings(page: &Page) {
         "3 is right. A leader counts copies only",
         "Which block 2 survives?",
         "Three copies were not enough",
-        "(e) Instead of (d)",
+        "(e) Back at (c)",
         "but can’t win.",
     ] {
         click_to(page, text).await;

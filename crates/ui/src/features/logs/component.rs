@@ -195,6 +195,11 @@ pub fn key(logs: &LogRows) -> Html {
             "up to its commitIndex",
         ),
         (has(CellState::Uncommitted), sample("is-uncommitted"), "not known to be committed"),
+        (
+            has(CellState::Undisclosed),
+            Html::default(),
+            "What is committed is hidden until the answer.",
+        ),
         (has(CellState::Unknown), sample("is-unknown"), "the logs don’t say"),
         (logs.cells().any(|cell| cell.conflicts), Glyph::Unequal.view(), "not the leader’s"),
         (logs.cells().any(|cell| cell.has_refusal), Glyph::Refused.view(), "refused"),
