@@ -55,7 +55,7 @@ pub(crate) async fn two_branches_are_compared(page: &Page) {
     let sidebar = page.sidebar();
     sidebar.shows("What differs").await;
     sidebar.shows("crashed").await;
-    sidebar.shows("leads").await;
+    sidebar.shows("leader of term").await;
     let original = page.region("Your bank");
     original.button("Continue this branch").appears().await;
     let marked = "return document.querySelectorAll(arguments[0]).length";

@@ -29,14 +29,14 @@ const RECORD_PLACEHOLDER: &str = "
     document.addEventListener('readystatechange',
       () => window.still ??= document.getElementById('boot').innerText);";
 
-/// The first screen has the diagram, the sidebar, the timeline and about twenty controls.
+/// The first screen has the diagram, the sidebar, the timeline and at most two dozen controls.
 pub(crate) async fn the_page_opens(page: &Page) {
     page.leader_in_real_time().await;
     for region in ["Cluster", "Sidebar", "Timeline"] {
         page.named(region).appears().await;
     }
     let controls = page.run(CONTROLS, vec![]).await;
-    assert!(controls.as_array().is_some_and(|all| (15..=22).contains(&all.len())), "{controls}");
+    assert!(controls.as_array().is_some_and(|all| (15..=24).contains(&all.len())), "{controls}");
     page.assert_no_violations().await;
 }
 

@@ -106,12 +106,10 @@ pub(crate) async fn one_key_returns_from_a_press_to_the_slide(page: &Page) {
     page.sidebar().shows(SLIDE).await;
 
     present(page, "lesson=a_payments_journey").await;
-    page.sidebar().appears().await;
-    let slide = page.sidebar().text().await;
     tap_message(page, "#picture .m-pay").await;
     page.sidebar().named("Drop").appears().await;
     press(page, Key::Left).await;
-    page.sidebar().shows(&slide).await;
+    page.sidebar().shows("Who writes the payment into a block?").await;
 }
 
 pub(crate) async fn the_lab_is_presented_between_two_lessons(page: &Page) {

@@ -23,7 +23,7 @@ pub(crate) async fn violations_in_a_log_are_shown(page: &Page) {
     page.find("tab", "Logs").click().await;
     page.find("grid", "All logs, aligned by index").appears().await;
     page.find("tab", "Log text").click().await;
-    page.find("searchbox", "Find an event").fill("s2 grant").await;
+    page.find("searchbox", "Find in the log").fill("s2 grant").await;
     page.find("tabpanel", "Log text").shows("10 lines").await;
     // The Home key.
     page.find("slider", "Moment").press("\u{e011}").await;

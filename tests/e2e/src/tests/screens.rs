@@ -48,7 +48,8 @@ pub(crate) async fn every_screen_shows_the_fork_and_the_payment(page: &Page) {
     }
     page.set_viewport(820, 1180).await;
     page.settle().await;
-    assert_eq!(page.run("return document.querySelector('.strip').offsetWidth", vec![]).await, 820);
+    let width = "return document.querySelector('.strip-area').offsetWidth";
+    assert_eq!(page.run(width, vec![]).await, 820);
 }
 
 pub(crate) async fn forced_colours_keep_marks_and_outlines(page: &Page) {
