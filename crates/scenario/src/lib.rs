@@ -18,7 +18,8 @@
 //! # Lessons and challenges
 //!
 //! A *lesson* is a scenario with [`Step`]s: each has a sentence, a stretch of the run to watch, and
-//! perhaps a reason, a [`Pointer`] and a question. A *challenge* ends in a [`Goal`], which readers reach by their own actions.
+//! perhaps a reason, a [`Pointer`] and a question. A *challenge* ends in a [`Goal`], which readers
+//! reach by their own actions.
 //!
 //! **The run decides which answer is right**, so a lesson cannot disagree with its own run. Its
 //! answers are [`Condition`]s, evaluated when the step ends. An author may mark one as `intended`.

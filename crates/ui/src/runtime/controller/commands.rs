@@ -88,7 +88,7 @@ impl Controller {
             Command::Why(question) => self.screen.state.why = question,
             Command::Explain(is_shown) => self.screen.state.is_explaining = is_shown,
             Command::ShowWorkspace(is_open) => self.show_workspace(is_open),
-            Command::SearchEvents(query) => self.search_log(query),
+            Command::SearchEvents(query) => self.search_events(query),
             // Panning sends many commands, and affects only the open views.
             Command::Workspace(command @ WorkspaceCommand::Axis(AxisCommand::Show(_))) => {
                 self.workspace_command(command);
@@ -220,7 +220,7 @@ impl Controller {
         state.panel.take_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
     }
 
-    fn search_log(&mut self, query: Query) {
+    fn search_events(&mut self, query: Query) {
         self.screen.state.workspace.query = query;
         self.workspace_command(WorkspaceCommand::Open(Tab::Events));
     }
