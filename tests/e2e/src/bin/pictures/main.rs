@@ -85,7 +85,6 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     page.action("Crash the leader").click().await;
     page.action("Pay Bob 10").click().await;
     pass(page, 3_000).await;
-    save("docs/images/retry.png", page.region("Payment").screenshot().await)?;
 
     // The fork of a partition, which is also the link preview.
     page.action("Partition the network").click().await;
@@ -144,7 +143,7 @@ async fn take_pictures_of_links(page: &Page) -> io::Result<()> {
     let lesson = "lesson=two_leaders_at_once";
     save_link(page, lesson, "It has to wait, and she hears nothing", "lesson").await?;
     let slide = "lesson=old_blocks_do_not_count&step=3&view=lecture";
-    save_link(page, slide, "block 2 committed?", "presentation").await
+    save_link(page, slide, "Yes, a majority has it", "presentation").await
 }
 
 /// Opens a link, and saves its picture under this name once the page shows the text.
