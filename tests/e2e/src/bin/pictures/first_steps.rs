@@ -31,8 +31,8 @@ const STRIDES_MS: [u32; 4] = [5, 25, 25, 10];
 const OUTLINE: &str = "document.querySelector('.next-attack button').style.outline = arguments[0]";
 const PRESS: &str = "
     document.querySelector('.next-attack button').click();
-    // Next starts the clock, and the key for one step stops it again.
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '.', bubbles: true }));";
+    // Next starts the clock, and the space bar stops it again.
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true }));";
 const IS_BUSY: &str =
     "return /^Next(: Continue)?$/.test(document.querySelector('.next-attack button').textContent)";
 
