@@ -33,7 +33,7 @@ const DERIVED: [(&str, &[&str]); 9] = [
     ("choosing_the_timeout", &["1.2"]),
     ("what_a_server_saves", &["0"]),
     ("nonce_and_difficulty", &["12", "41"]),
-    ("confirmations_and_the_double_spend", &["100%"]),
+    ("confirmations_and_the_double_spend", &["17.7%", "4.2%"]),
     ("what_the_work_is_for", &["30", "41"]),
     // Tampering with a message adds 1 to its amount.
     ("tampering", &["11"]),
