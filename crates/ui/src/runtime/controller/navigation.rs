@@ -29,9 +29,8 @@ impl Controller {
             self.navigation.exercise = Some(exercise.clone());
         }
         // Of the tools, only the lab can be presented.
-        let needs_page = tool.as_ref().is_some_and(|tool| !matches!(tool, Tool::Lab(_)));
-        if needs_page && self.screen.display == Display::Lecture {
-            self.set_display(Display::Page);
+        if tool.as_ref().is_some_and(|tool| !matches!(tool, Tool::Lab(_))) {
+            self.stop_presenting();
         }
         let opens = tool.is_some();
         let was_open = std::mem::replace(&mut self.navigation.tool, tool).is_some();
@@ -45,7 +44,17 @@ impl Controller {
     }
 
     /// Shows a panel, or none. Learn stays open below the menu.
+    fn stop_presenting(&mut self) {
+        if self.screen.display == Display::Lecture {
+            self.set_display(Display::Page);
+        }
+    }
+
     pub(super) fn show_panel(&mut self, panel: Option<Panel>) {
+        // Learn offers these two, and a slide has no place for them.
+        if matches!(panel, Some(Panel::Glossary | Panel::HandIn)) {
+            self.stop_presenting();
+        }
         self.prepare_settings(panel);
         let was_learning = self.is_learning();
         self.navigation.is_menu_over_learn = was_learning;

@@ -5,7 +5,7 @@ use super::browser::act;
 use crate::features::diagram::{ClusterDiagram, Tone};
 use crate::model::command::{Command, LessonCommand, ServerMenuCommand};
 use crate::model::queries::Condition;
-use crate::model::selection::Selection;
+use crate::model::selection::{Panel, Selection};
 use crate::model::shortcuts::{self, Focus, GROUPS, Press};
 use crate::platform::address::Display;
 use crate::runtime::controller::{Controller, Slide};
@@ -244,4 +244,15 @@ fn only_the_lab_stays_open_in_presentation_mode() {
     assert_eq!(controller.screen.display, Display::Page);
     controller.send(Command::Display(Display::Lecture));
     assert_eq!(controller.navigation.tool, None);
+}
+
+#[test]
+fn a_panel_that_learn_offers_is_shown_on_the_page() {
+    for panel in [Panel::Glossary, Panel::HandIn] {
+        let mut controller = Browser::default().open(Display::Lecture);
+        controller.send(Command::Learn);
+        controller.send(Command::Show(Some(panel)));
+        assert_eq!(controller.screen.display, Display::Page);
+        assert_eq!(controller.screen.state.panel, Some(panel));
+    }
 }
