@@ -63,8 +63,8 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("the next student", ANSWERED, &[NewVisit, QUESTION, Press("Begin my own"), Press("Answer 0")]),
     flow("changing places", ANSWERED, &[Press("Not your work"), Press("Begin my own"), Press("Answer 0"), Press("Not your work"), Press("Continue")]),
     flow("deleting the work", ANSWERED, &[Do("ask", |_| Some(Command::All(vec![Command::Show(Some(Panel::HandIn)), Command::HandIn(HandInCommand::Confirm(true))]))), Do("delete", delete), Press("Close"), Press("Answer 0")]),
-    flow("the logs in the strip", PAID, &[Do("show the logs", |_| show_logs(true)), Press("Partition"), PAY, Settle, Do("show the blockchain", |_| show_logs(false))]),
-    flow("a lesson’s diagram", &[QUESTION], &[Do("show the diagram", |_| show_logs(false)), Press("Answer 0"), Settle, Do("show the logs", |_| show_logs(true))]),
+    flow("the logs in the strip", PAID, &[Do("show the logs", |tab| show_logs(tab, true)), Press("Partition"), PAY, Settle, Do("show the blockchain", |tab| show_logs(tab, false))]),
+    flow("a lesson’s diagram", &[QUESTION], &[Do("show the diagram", |tab| show_logs(tab, false)), Press("Answer 0"), Settle, Do("show the logs", |tab| show_logs(tab, true))]),
     flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::OpenLesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
     flow("a repair", &[Settle, PAY, Settle, Wait(1), TAMPER, FORGE, Press("Write to disk"), Press("Restart")], &[Press("Repair"), Wait(2), Wait(10), Press("Done")]),
@@ -183,8 +183,11 @@ fn with_crash(servers: &str) -> Option<Command> {
     Some(Command::Scenario(text.into()))
 }
 
-fn show_logs(are_shown: bool) -> Option<Command> {
-    Some(Command::Strip(StripCommand::ShowLogs(are_shown)))
+/// Presses the switch, unless Compare has none, or a reload has restored that side already.
+fn show_logs(tab: &Tab, are_shown: bool) -> Option<Command> {
+    let page = tab.controller.page();
+    let is_offered = page.compare.is_none() && page.details.logs.is_some() != are_shown;
+    is_offered.then_some(Command::Strip(StripCommand::ShowLogs(are_shown)))
 }
 
 fn own_link(tab: &Tab) -> Option<Command> {
