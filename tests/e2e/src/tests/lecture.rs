@@ -5,6 +5,11 @@ use super::readable::{assert_readable, play, text_faults};
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
+use std::time::Duration;
+
+/// How long a press has to change the slide.
+const POLLS_MAX: u32 = 40;
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Script that returns where the first cell of the logs is, and its size.
 const FIRST_CELL: &str = "
@@ -30,14 +35,21 @@ async fn present(page: &Page, fragment: &str) {
 /// Presses the clicker until the slide says this, and checks that it can be read.
 async fn click_to(page: &Page, text: &str) {
     page.wait_patiently(text, async || {
-        page.settle().await;
-        let is_there = page.sidebar().text().await.contains(text);
-        if !is_there {
+        let shown = page.sidebar().text().await;
+        if !shown.contains(text) {
             press(page, Key::PageDown).await;
+            // A second press would skip a slide that is still loading. Some presses only play.
+            for _ in 0..POLLS_MAX {
+                if page.sidebar().text().await != shown {
+                    break;
+                }
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
         }
-        is_there
+        shown.contains(text)
     })
     .await;
+    page.settle().await;
     assert_eq!(text_faults(page).await, json!([]), "{text}");
     assert_eq!(page.run(SMALL_TEXT, vec![]).await, json!([]), "{text}");
 }
@@ -128,6 +140,7 @@ pub(crate) async fn the_lab_is_presented_between_two_lessons(page: &Page) {
     page.button("Learn").click().await;
     page.find("searchbox", "Find a lesson").fill("fast backup").await;
     page.region("Learn").named("Figure 7: logs that differ").click().await;
+    page.sidebar().shows("These are the logs").await;
     click_to(page, "fast backup").await;
     assert!(page.client().current_url().await.unwrap().as_str().contains("view=lecture"));
 }
