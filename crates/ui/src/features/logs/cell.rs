@@ -45,7 +45,7 @@ pub enum CellState {
     Unknown,
 }
 
-/// What a block holds.
+/// A block's contents.
 struct Contents {
     /// Its wordings, the longest first.
     wordings: Vec<String>,
