@@ -200,3 +200,37 @@ fn a_planted_leak_is_found() {
     let sheets = sheets.map(|(name, sheet)| (name.to_owned(), sheet.to_owned()));
     assert_eq!(leaks(&sheets), [".waiting of race.css in follow.css"]);
 }
+
+/// Lists the declarations that the oldest supported browsers drop, unless the rule has a fallback.
+fn too_new(sheet: &str) -> Vec<&str> {
+    let mut found = Vec::new();
+    for (_, body) in rules(sheet) {
+        let declarations = split_outside_parentheses(body, |letter| letter == ';');
+        for declaration in &declarations {
+            let has = |fallback: &str| declarations.contains(&fallback);
+            let is_dropped = match declaration.split_once(": ") {
+                // Before 26.2, Safari takes only the kind of line in this shorthand.
+                Some(("text-decoration", value)) => value.contains(' '),
+                Some(("user-select", _)) => !has(&format!("-webkit-{declaration}")),
+                // A text for screen readers, after a slash, needs Safari 17.4 or Firefox 128.
+                Some(("content", _)) => {
+                    declaration.split_once(" / \"").is_some_and(|(plain, _)| !has(plain))
+                }
+                _ => false,
+            };
+            found.extend(is_dropped.then_some(*declaration));
+        }
+    }
+    found
+}
+
+#[test]
+fn the_oldest_supported_browsers_drop_no_decoration_or_content() {
+    for (name, sheet) in sheets() {
+        assert_eq!(too_new(&sheet), [""; 0], "{name}");
+    }
+    for planted in ["text-decoration: underline wavy", "user-select: none", r#"content: "a" / """#]
+    {
+        assert_eq!(too_new(&format!(".a {{ {planted}; }}")), [planted]);
+    }
+}
