@@ -16,10 +16,12 @@ permissions:
 jobs:
   publish:
     # By hand, on a push to a fork, or after the tests of a push. A pull request's branch can be named main too.
+    # A deployment is named after github.sha, the newest commit, so an older tested commit must not be published.
     if: >-
       github.event_name == 'workflow_dispatch' ||
       github.event.repository.fork && github.event_name == 'push' ||
-      !github.event.repository.fork && github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+      !github.event.repository.fork && github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push' &&
+      github.event.workflow_run.head_sha == github.sha
     # On the job, so that a run that is skipped cannot replace one that waits.
     concurrency: pages
     runs-on: ubuntu-24.04
