@@ -39,6 +39,7 @@ fn an_early_first_election_is_not_taken_for_the_timeout() {
     }
 }
 
+/// The tester accuses none of four spellings of a correct Raft, so each needs a search of its own.
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn pre_votes_and_snapshots_leave_all_invariants_checked() {
@@ -101,6 +102,7 @@ fn a_failure_of_progress_says_that_nobody_led() {
     }
 }
 
+/// The tester's list of faults is true of a real node, for each kind of fault.
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn only_faults_that_took_effect_count() {

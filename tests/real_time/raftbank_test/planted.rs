@@ -5,6 +5,8 @@
 
 use super::{FAILED, Folder};
 
+/// The tester finds a bug that needs a crash at one exact moment, which a shorter search would
+/// miss.
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_crash_between_two_lines_finds_an_early_acknowledgement() {

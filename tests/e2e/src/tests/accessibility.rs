@@ -9,7 +9,8 @@ pub(crate) const VIEWS: [&str; 9] =
     ["Logs", "Chain", "Follow", "Space-time", "History", "Charts", "Links", "Events", "Safety"];
 
 /// axe-core finds no serious violation in any sidebar panel, the diagram, the timeline, any
-/// workspace view or the palette. Checks both color schemes, at desktop and phone width.
+/// workspace view or the palette. Checks both color schemes, at desktop and phone width. Contrast
+/// and target sizes differ by panel, scheme and width, so no combination is left out.
 pub(crate) async fn axe_finds_no_serious_violation(page: &Page) {
     let leader = page.leader_in_real_time().await;
     page.pay("Alice", "Bob", 10).await;

@@ -65,7 +65,8 @@ pub(crate) async fn reload_to(page: &Page, balance: u64) {
     expect_status(page, "Saved").await;
 }
 
-/// The bank of each release pays, survives its leader's crash, and is left five times over.
+/// The bank of each release pays, survives its leader's crash, and is left five times over. Those
+/// banks and the five new ones must all open again from one list.
 pub(crate) async fn released_banks_stay_in_the_list(page: &Page) {
     let mut expected = Vec::new();
     for (number, release) in (0..).zip(RELEASES) {

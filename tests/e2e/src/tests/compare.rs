@@ -179,6 +179,8 @@ pub(crate) async fn wrong_addresses_of_compare_and_the_race_name_the_range(page:
     }
 }
 
+/// axe-core checks each view on a laptop and a phone. A view is played first, because only then
+/// does it show its results.
 pub(crate) async fn compare_and_the_race_are_accessible(page: &Page) {
     for (scheme, width, height) in [("light", 1280, 720), ("dark", 390, 844)] {
         page.set_color_scheme(scheme).await;

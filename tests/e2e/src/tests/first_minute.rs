@@ -3,7 +3,8 @@
 use e2e::Page;
 use serde_json::{Value, json};
 
-/// Makes the README's attacks by hand, without changing the speed or skipping time.
+/// Makes the README's attacks by hand, without changing the speed or skipping time. It mostly
+/// waits, as a visitor does in the first minute.
 pub(crate) async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     assert_eq!(speed(page).await, "Auto");
     let first = page.leader().await;
@@ -35,7 +36,8 @@ pub(crate) async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
 }
 
 /// Follows *Next*, which must keep the focus, from the first payment to the ending. The
-/// controller's tests do that at the default speed.
+/// controller's tests do that at the default speed. Only a browser shows that the focus lasts
+/// through all nine steps.
 pub(crate) async fn next_alone_leads_to_the_ending(page: &Page) {
     page.leader().await;
     page.find("combobox", "Speed").choose("1/5 speed").await;

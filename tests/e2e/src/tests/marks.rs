@@ -60,6 +60,7 @@ pub(crate) async fn three_students_take_turns_in_one_browser(page: &Page) {
     expect_rows(page, &expected).await;
 }
 
+/// Marks stay right all the way from presses on four devices to the teacher's table.
 pub(crate) async fn a_class_gets_the_marks_that_it_earned(page: &Page) {
     // Each device has a server, and so a storage of its own.
     let site = copy_built_page();

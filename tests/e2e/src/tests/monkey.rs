@@ -43,7 +43,8 @@ const ADVANCE: &str = "
     const report = () => document.querySelector('.bug')?.innerText;
     return report() ?? raftbank.run(100).then(report, report)";
 
-/// No sequence of presses makes the engine panic.
+/// No sequence of presses makes the engine panic. It takes hundreds of presses at each size to
+/// reach the controls that lie behind other controls.
 pub(crate) async fn random_input_causes_no_panic(page: &Page) {
     page.state().await;
     page.fix_random_numbers().await;

@@ -36,6 +36,7 @@ pub(super) async fn assert_readable(page: &Page, state: &str) {
     page.set_viewport(1280, 720).await;
 }
 
+/// Visits crowded states, because overlaps appear only where faults, panels and sizes combine.
 pub(crate) async fn no_text_overlaps_or_is_clipped(page: &Page) {
     for servers in [5, 9] {
         page.start_with(servers, &[]).await;

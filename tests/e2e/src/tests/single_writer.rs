@@ -57,7 +57,7 @@ pub(crate) async fn a_cached_page_holds_up_no_database(page: &Page) {
 }
 
 /// WebKit releases the lock of a page that enters its back/forward cache, and restores the page
-/// without it.
+/// without it. That must lose no payment in the bank of any release up to 0.3.0.
 pub(crate) async fn a_cached_page_loses_no_payment(page: &Page) {
     for release in RELEASES {
         // The bank starts with 82 for Alice. The amounts are powers of two, so that her balance
@@ -93,6 +93,7 @@ async fn wait_for_reload(page: &Page, balance: u64) {
     .await;
 }
 
+/// Two tabs take turns with the bank of each release up to 0.3.0.
 pub(crate) async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
     let address = page.plain_http_address();
     let client = page.client();

@@ -56,7 +56,8 @@ fn mutants() -> Vec<(String, String)> {
     mutants
 }
 
-/// The search replays a run with a fresh interpreter before it reports it.
+/// The search must find each harmful one of over 140 edits, so a sample would not do. It replays a
+/// run with a fresh interpreter before it reports it.
 #[test]
 #[ignore = "slow; `cargo xtask test --all` runs it"]
 fn every_mutant_is_accused_or_listed() {

@@ -65,6 +65,7 @@ fn verdict_in(lesson: &PreparedLesson, solution: &Submission) -> Verdict {
     grade.unwrap().result.map_or_else(Verdict::NotSolved, Verdict::Solved)
 }
 
+/// Old solutions keep their marks. A full run tries four timings of each, and a small run only one.
 #[test]
 fn generated_solutions_of_every_revision_keep_their_verdicts_exhaustively() {
     let requests = ["Alice: balance", "Alice: transfer Bob 10"];

@@ -39,6 +39,7 @@ fn every_flow_reaches_its_end_undisturbed() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
+/// Tries every interruption after every step. A small run takes only one case in `SAMPLE_STRIDE`.
 #[test]
 fn every_case_survives_its_interruption_exhaustively() {
     let moments =
