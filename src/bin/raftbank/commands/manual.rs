@@ -5,8 +5,8 @@ use clap::{Args, Command};
 
 const INTRODUCTION: &str = "# Command line
 
-Use the program `raftbank` to play, check and search runs without a browser, or from a script. This
-finds out what goes wrong if followers do not verify their leader's blocks:
+The program `raftbank` plays, checks and searches runs without a browser. This finds out what goes wrong
+if followers do not verify blocks:
 
 ```console
 $ raftbank search --rule-off verification
@@ -21,7 +21,7 @@ with which your shell completes commands, lessons and rules.
 ## What all commands share
 
 **Input.** In place of a file, `-` reads standard input. `audit`, `check` and `grade` also take folders.
-Files may be UTF-8, UTF-16 or in a code page such as Windows-1252, with any line endings.
+Files may be [as people save them](formats.md#files-as-people-save-them).
 
 **Quoting.** Put a link, or a value with spaces, in double quotes: `cmd.exe` does not understand single
 ones. On Windows, `audit`, `check` and `grade` expand `*` and `?` in file names themselves.
@@ -30,8 +30,12 @@ ones. On Windows, `audit`, `check` and `grade` expand `*` and `?` in file names 
 arguments are invalid, and with 141 if its output pipe closes before it has a result.
 
 **Ctrl-C.** `change`, `grade`, `race`, `search` and `swarm` print their result so far, and say that it is
-partial. Their JSON then has `\"interrupted\": true`, and the shell reports the status 130. A second Ctrl-C
-ends the program at once.
+partial. The shell then reports the status 130. A second Ctrl-C ends the program at once.
+
+## Commands
+
+| command | what it does | exit code |
+|---|---|---|
 ";
 
 #[test]
@@ -40,7 +44,7 @@ fn the_manual_matches_the_help() {
     commands.sort_by(|one, other| one.get_name().cmp(other.get_name()));
 
     let mut page = INTRODUCTION.to_owned();
-    page.extend(commands.iter().map(section));
+    page.extend(commands.iter().map(row));
     expect_test::expect_file!["../../../../docs/cli.md"].assert_eq(&page);
 }
 
@@ -77,8 +81,9 @@ fn program() -> Command {
     })
 }
 
-fn section(command: &Command) -> String {
+/// Returns a command's row in the table.
+fn row(command: &Command) -> String {
     let about = command.get_about().expect("every command has a description");
     let exit_codes = Notes::of(command).exit_codes;
-    format!("\n## raftbank {}\n\n{about}.\n\nExit code: {exit_codes}\n", command.get_name())
+    format!("| `{}` | {about}. | {exit_codes} |\n", command.get_name())
 }
