@@ -37,14 +37,15 @@ impl Accounts {
     /// Decides what the payers and receivers of a file mean.
     pub(super) fn of<'a>(payments: impl Iterator<Item = [&'a str; 3]>) -> Self {
         let mut names: Vec<Name> = Vec::new();
-        for (cell, other) in payments.flat_map(|[from, to, _]| [(from, to), (to, from)]) {
-            let own = key(cell);
-            if is_name(cell) && names.len() < NAMES_MAX && names.iter().all(|name| name.key != own)
-            {
-                names.push(Name { written: cell.to_owned(), key: own.clone(), ..Name::default() });
-            }
-            if let Some(name) = names.iter_mut().find(|name| name.key == own) {
-                name.parties.push(key(other));
+        for [from, to, _] in payments {
+            let (payer, receiver) = (key(from), key(to));
+            for (cell, own, other) in [(from, &payer, &receiver), (to, &receiver, &payer)] {
+                if let Some(name) = names.iter_mut().find(|name| name.key == *own) {
+                    name.parties.push(other.clone());
+                } else if names.len() < NAMES_MAX && is_name(cell) {
+                    let (written, parties) = (cell.to_owned(), vec![other.clone()]);
+                    names.push(Name { written, key: own.clone(), parties, ..Name::default() });
+                }
             }
         }
 

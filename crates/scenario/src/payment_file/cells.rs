@@ -70,7 +70,7 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Result<Line<'_>, Payment
 fn plain(text: &str) -> String {
     // In a table with ASCII separators, a full-width comma is part of a cell.
     let has_delimiter = text.contains(DELIMITERS);
-    let composed = unicode::composed(text);
+    let composed = if text.is_ascii() { text.to_owned() } else { unicode::composed(text) };
     let letters = composed.chars().filter(|letter| !INVISIBLE.contains(*letter));
     let narrow = |letter| match letter {
         '“' | '”' | '„' if !text.contains('"') => '"',

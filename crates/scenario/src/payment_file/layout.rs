@@ -26,7 +26,10 @@ pub(super) struct Layout<'a> {
 pub(super) fn header_positions(row: &Row) -> Option<[usize; 3]> {
     // In `from Alice to Bob amount 5`, and in a comment's sentence, the names head no columns.
     let is_prose = !row.is_delimited() && row.line().has_hash() && row.cells.len() > 3;
-    header::positions(&row.cells).filter(|_| !is_prose && !row.filled().into_iter().any(is_numeric))
+    if is_prose || row.filled().into_iter().any(is_numeric) {
+        return None;
+    }
+    header::positions(&row.cells)
 }
 
 /// Whether a row was split into more words than its own line or the next one has cells. Those words
@@ -102,13 +105,15 @@ impl<'a> Layout<'a> {
     /// Like [`Self::payment`], for a line such as `3 1 2` that was typed into a table with commas.
     pub(super) fn typed_payment<'r>(&self, row: &'r Row) -> Option<Cells<'r>> {
         // A title fills one cell of a spreadsheet's row, and `Alice 2,50` has no receiver.
+        if row.cells.len() >= 3 {
+            return None;
+        }
         let words = row.line().words();
         let has_three = self.header.as_ref().is_none_or(|header| header.cells.len() == 3);
         let is_cut =
             |pair: &[&str]| is_number(pair[0]) && row.line().content.contains(&pair.join(","));
         let is_whole = words.len() == 3 && (is_number(words[0]) || !is_cut(&words[1..]));
-        let cells = (has_three && is_whole && row.cells.len() < 3)
-            .then(|| self.positions.map(|at| words[at]));
+        let cells = (has_three && is_whole).then(|| self.positions.map(|at| words[at]));
         cells.filter(is_payment)
     }
 

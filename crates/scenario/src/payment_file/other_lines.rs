@@ -8,7 +8,7 @@ use super::amount;
 use super::cells::{self, Line, Row, Separator};
 use super::error::{Problem, Result};
 use super::header::{COLUMNS, Column};
-use super::layout::Layout;
+use super::layout::{Cells, Layout};
 use crate::statement::statements;
 use raftbank_bank::base::{ServerId, quote};
 
@@ -21,7 +21,7 @@ const PROSE: &str = "the my our some of for and in is are this payments transfer
 /// Whether a word is in a list, whatever its case and the marks around it are.
 pub(super) fn is_among(list: &str, word: &str) -> bool {
     let word = word.trim_matches([':', '*']).to_lowercase();
-    list.split(' ').any(|known| known == word)
+    list.contains(&word) && list.split(' ').any(|known| known == word)
 }
 
 /// Fails if a line above the payments may be a payment itself, or a header that orders them.
@@ -84,13 +84,17 @@ fn names_other_order(words: &[&str]) -> bool {
 
 /// Whether a line is a comment. One that begins with a name of the file, such as `#1002`, is none.
 pub(super) fn is_comment(row: &Row, layout: &Layout, names: &Accounts) -> Result<bool> {
-    let (cells, text) = (row.filled(), row.line().text());
+    let text = row.line().text();
+    if !text.starts_with('#') {
+        return Ok(false);
+    }
+    let cells = row.filled();
     let is_of_payment = |cell: &&str| amount::is_numeric(cell) || names.count(cell) > 0;
     let begins_with_amount = layout.positions[Column::Amount as usize] == 0;
     let may_be_row = row.cells.len() >= 3
         && cells.len() > 1
         && (row.is_delimited() || begins_with_amount || cells[1..].iter().any(is_of_payment));
-    if !text.starts_with('#') || (cells[0].starts_with('#') && names.count(cells[0]) > 0) {
+    if cells[0].starts_with('#') && names.count(cells[0]) > 0 {
         Ok(false)
     } else if text.starts_with("# ") || !may_be_row {
         Ok(true)
@@ -104,8 +108,13 @@ pub(super) fn is_comment(row: &Row, layout: &Layout, names: &Accounts) -> Result
 /// Whether a row with the shape of a payment may be something else: `Alice pays 10`, `Problem Set 3`,
 /// `Updated March 2026`, or the `0,1,2` with which pandas numbers its columns. `rest` are the rows
 /// below a first row.
-pub(super) fn is_doubtful(row: &Row, rest: &[Row], layout: &Layout, names: &Accounts) -> bool {
-    let Some([from, to, number]) = layout.payment(row) else { return false };
+pub(super) fn is_doubtful(
+    row: &Row,
+    [from, to, number]: Cells,
+    rest: &[Row],
+    layout: &Layout,
+    names: &Accounts,
+) -> bool {
     let mut payers = rest.iter().filter_map(|row| layout.payment(row)).map(|[from, ..]| from);
     let is_spaced = |row: &Row| row.line().content.contains(", ");
     let (first, second) = (&row.cells[0], &row.cells[1]);
@@ -127,32 +136,37 @@ fn is_sentence(first: &str, second: &str) -> bool {
     first.starts_with(char::is_uppercase) && second.starts_with(char::is_lowercase)
 }
 
-/// Whether a row calls itself a total.
-pub(super) fn says_total(row: &Row, layout: &Layout) -> bool {
+/// Whether a row calls itself a total. `payment` has its cells, if it has a payment's shape.
+pub(super) fn says_total(row: &Row, payment: Option<Cells>) -> bool {
     let is_label = |word: &str| is_among(TOTALS, word);
-    match layout.payment(row) {
+    match payment {
         Some([from, to, _]) => from.split(' ').take(1).any(is_label) || is_label(to),
         None => row.line().words().into_iter().any(is_label),
     }
 }
 
 /// Whether a row is a total of payments with this sum. Fails if it may be one, but is not sure to be.
-pub(super) fn is_total(row: &Row, sum: u64, layout: &Layout, names: &Accounts) -> Result<bool> {
+pub(super) fn is_total(
+    row: &Row,
+    payment: Option<Cells>,
+    sum: u64,
+    names: &Accounts,
+) -> Result<bool> {
     // Beside the sum, `1,000` is no longer ambiguous.
     let is_sum = |cell: &str| match amount::read(cell.trim_matches('*')) {
         Err(Problem::AmbiguousAmount(_)) => amount::read(&cell.replace(['.', ','], "")) == Ok(sum),
         amount => amount == Ok(sum),
     };
-    let (cells, payment) = (row.filled(), layout.payment(row));
+    let (cells, says_total) = (row.filled(), says_total(row, payment));
     let parties = payment.map_or(cells.clone(), |[from, to, _]| vec![from, to]);
     // The names of a row that says so were not counted.
-    let own = usize::from(payment.is_some() && !says_total(row, layout));
+    let own = usize::from(payment.is_some() && !says_total);
     let is_new = |cell: &&str| {
         if is_number(cell) { own == 0 } else { names.count(cell) <= own && of_bank(cell).is_none() }
     };
     let may_be_total = parties.iter().all(is_new)
         && cells.iter().chain(&row.line().words()).any(|cell| is_sum(cell));
-    match says_total(row, layout) || (cells.len() == 1 && is_sum(cells[0])) {
+    match says_total || (cells.len() == 1 && is_sum(cells[0])) {
         true if !may_be_total => Err(Problem::WrongTotal(sum)),
         false if may_be_total => Err(Problem::MayBeTotal),
         _ => Ok(may_be_total),

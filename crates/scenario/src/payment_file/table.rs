@@ -11,6 +11,7 @@ use super::{Reading, amount};
 use raftbank_bank::bank::history::{MAX_LINES, Payment};
 use raftbank_bank::base::quote;
 use raftbank_text::{list, plural};
+use std::collections::BTreeSet;
 
 /// The number of lines that tell a list of payments from another file.
 const LINES_SAMPLED: usize = 300;
@@ -24,6 +25,7 @@ struct Body<'a> {
     /// The names in the rows that have the shape of a payment.
     names: &'a Accounts,
     payments: Vec<(&'a Row<'a>, Cells<'a>, u64)>,
+    payers: BTreeSet<&'a str>,
     sum: u64,
     /// The line of the last total.
     total: Option<usize>,
@@ -39,19 +41,23 @@ pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
     }
     let layout = &Layout::of(&lines);
     let rows = cells::rows(&lines, layout.separator);
-    let is_plain = |row: &&Row| !row.line().has_hash() && !other::says_total(row, layout);
-    let names = &Accounts::of(rows.iter().filter(is_plain).filter_map(|row| layout.payment(row)));
+    let shapes: Vec<_> = rows.iter().map(|row| layout.payment(row)).collect();
+    let plain = rows.iter().zip(&shapes).filter_map(|(row, &shape)| {
+        shape.filter(|_| !row.line().has_hash() && !other::says_total(row, shape))
+    });
+    let names = &Accounts::of(plain);
 
     // Of the titles, the one next to the payments comes first, since it is the likeliest header.
-    let mut body =
-        Body { layout, names, payments: vec![], sum: 0, total: None, currencies: vec![] };
+    let (payments, payers, currencies) = Default::default();
+    let mut body = Body { layout, names, payments, payers, sum: 0, total: None, currencies };
     let (titles, rows) = body.split(&rows);
     for title in titles.iter().rev() {
         let checked = body.check_quotes(title).and(other::check_title(title, layout, names));
         checked.map_err(|problem| problem.at(title.line()))?;
     }
-    for (position, row) in rows.iter().enumerate() {
-        body.add(row, &rows[position + 1..]).map_err(|problem| problem.at(row.line()))?;
+    let shapes = &shapes[shapes.len() - rows.len()..];
+    for (position, (row, shape)) in rows.iter().zip(shapes).enumerate() {
+        body.add(row, *shape, &rows[position + 1..]).map_err(|problem| problem.at(row.line()))?;
     }
 
     // Every row's names are needed to decide what any of them means. A comment can vouch for one.
@@ -117,11 +123,11 @@ impl<'a> Body<'a> {
         self.layout.typed_payment(row).filter(|[from, to, _]| is_known(from) && is_known(to))
     }
 
-    /// Reads a row, which has these rows below it.
-    fn add(&mut self, row: &'a Row<'a>, below: &[Row]) -> Result<()> {
+    /// Reads a row, which has these rows below it. `payment` has its cells, if it has a payment's shape.
+    fn add(&mut self, row: &'a Row<'a>, payment: Option<Cells<'a>>, below: &[Row]) -> Result<()> {
         let Self { layout, names, .. } = *self;
         let typed = self.typed(row);
-        if layout.payment(row).is_none()
+        if payment.is_none()
             && let Some(positions) = header_positions(row)
         {
             // Two files that were joined repeat their header.
@@ -131,25 +137,29 @@ impl<'a> Body<'a> {
         if other::is_comment(row, layout, names)? {
             return Ok(());
         }
-        if other::is_statement(row.line()) {
+        // Parsing a statement is slow, and a row of somebody who has paid already is none.
+        let has_paid = payment.is_some_and(|[from, ..]| self.payers.contains(from));
+        if !has_paid && other::is_statement(row.line()) {
             return Err(Problem::Statement);
         }
         // Two payments may have one amount, so an unlabelled total needs more above it.
-        let may_be_total = self.payments.len() > 1 || other::says_total(row, layout);
-        if may_be_total && typed.is_none() && other::is_total(row, self.sum, layout, names)? {
+        let may_be_total = self.payments.len() > 1 || other::says_total(row, payment);
+        if may_be_total && typed.is_none() && other::is_total(row, payment, self.sum, names)? {
             self.total = Some(row.line().number);
             return Ok(());
         }
         let may_be_title = layout.header.is_none() && self.payments.is_empty();
-        if other::is_doubtful(row, if may_be_title { below } else { &[] }, layout, names) {
+        let rest = if may_be_title { below } else { &[] };
+        if payment.is_some_and(|payment| other::is_doubtful(row, payment, rest, layout, names)) {
             return Err(Problem::Doubtful);
         }
 
-        let cells @ [.., written] = typed.map_or_else(|| layout.cells(row), Ok)?;
+        let cells @ [from, _, written] = typed.or(payment).map_or_else(|| layout.cells(row), Ok)?;
         let amount = amount::read(written)?;
         self.add_currency(amount::currency(written))?;
         self.check_other_columns(row, below.first())?;
         self.sum = self.sum.saturating_add(amount);
+        self.payers.insert(from);
         self.payments.push((row, cells, amount));
         Ok(())
     }
@@ -173,7 +183,9 @@ impl<'a> Body<'a> {
     fn check_other_columns(&mut self, row: &'a Row, next_row: Option<&Row>) -> Result<()> {
         let Layout { header: Some(header), positions, .. } = self.layout else { return Ok(()) };
         let of_amount = positions[Column::Amount as usize];
-        self.add_currency(header::currency(&header.cells[of_amount]))?;
+        if self.payments.is_empty() {
+            self.add_currency(header::currency(&header.cells[of_amount]))?;
+        }
         let cells = row.cells.iter().zip(&header.cells).enumerate();
         for (_, (cell, heading)) in cells.filter(|(at, _)| !positions.contains(at)) {
             if other::is_among(UNPAID, cell) {
@@ -191,10 +203,10 @@ impl<'a> Body<'a> {
         let mut neighbours = self.payments.last().map(|(row, ..)| *row).into_iter().chain(next_row);
         let rest = next(row);
         let may_be_rest = row.separator == Separator::COMMA && is_number(&rest) && rest.len() > 1;
-        let is_odd =
-            rest.starts_with('0') || next(header).is_empty() || neighbours.any(lacks_number);
+        let mut is_odd =
+            || rest.starts_with('0') || next(header).is_empty() || neighbours.any(lacks_number);
         let is_split =
-            may_be_rest && is_odd && rest.len() < 4 && !positions.contains(&(of_amount + 1));
+            may_be_rest && rest.len() < 4 && !positions.contains(&(of_amount + 1)) && is_odd();
         if is_split { Err(Problem::SplitAmount) } else { Ok(()) }
     }
 
