@@ -155,6 +155,8 @@ pub struct Attempt {
     seen: usize,
     /// The number of uses of each restricted action.
     used: Vec<usize>,
+    /// Whether a restriction has the word `leader`.
+    names_leader: bool,
     /// The server that led at the last update, and so when the next action is taken. `None` unless
     /// a restriction asks for it.
     leader: Option<ServerId>,
@@ -175,6 +177,7 @@ impl Attempt {
     pub(super) fn begin_at(goal: Goal, from: Moment) -> Self {
         let used = vec![0; goal.forbidden.len()];
         Self {
+            names_leader: goal.forbidden.iter().any(Forbidden::names_leader),
             goal,
             began: from.at,
             seen: from.actions,
@@ -225,7 +228,7 @@ impl Attempt {
     }
 
     fn note_leader(&mut self, world: &World) {
-        if self.goal.forbidden.iter().any(Forbidden::names_leader) {
+        if self.names_leader {
             self.leader = world.view().leader().map(|leader| leader.id);
         }
     }
