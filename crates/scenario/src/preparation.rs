@@ -14,6 +14,7 @@ use super::statement::Statement;
 use super::{Playback, PreparedLesson, Scenario, ScenarioError, SubmissionError, TextOrigin};
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Simulation;
+use raftbank_sim::sim::history::Recorder;
 use std::collections::VecDeque;
 
 /// The step limit of an attempt that can only add advice to an error, so that the error comes soon.
@@ -47,6 +48,7 @@ pub struct Preparation {
     /// The search for the reason why an intended answer is wrong, which delays that error.
     inquiry: Option<Inquiry>,
     may_inquire: bool,
+    is_recording: bool,
 }
 
 /// A failed attempt, with its players.
@@ -89,10 +91,17 @@ impl Preparation {
             older_pass: None,
             inquiry: None,
             may_inquire: true,
+            is_recording: false,
             remaining,
             is_lesson: scenario.is_lesson(),
             scenario,
         }
+    }
+
+    /// Makes each player record its run's history, for [`Player::into_history`]. A run that `seek` has
+    /// found gets none.
+    pub fn recording(self) -> Self {
+        Self { is_recording: true, ..self }
     }
 
     /// Advances by about this many steps, and returns whether the scenario has finished. The result
@@ -222,6 +231,9 @@ impl Preparation {
                 player.past.test_committed_balances();
             }
             Player::begin_statement(&mut self.player, line, &statement)?;
+            if let (Some(player), Statement::Cluster(_)) = (&mut self.player, &statement) {
+                player.recorder = self.is_recording.then(|| Recorder::new(&player.simulation));
+            }
             steps = steps.saturating_sub(1);
         }
         self.player.as_mut().map_or(Ok(()), Player::finish)?;

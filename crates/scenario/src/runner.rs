@@ -19,6 +19,7 @@ use super::{Past, Playback, Scenario, ScenarioError, Summary};
 use raftbank_bank::base::{Endpoint, ServerId, Time};
 use raftbank_bank::disk::Disk;
 use raftbank_sim::check::Accountability;
+use raftbank_sim::sim::history::{History, Recorder};
 use raftbank_sim::sim::{Action, Disks, Simulation};
 use raftbank_sim::trace::EventId;
 use raftbank_text::count_irregular;
@@ -32,6 +33,8 @@ pub struct Player {
     pub(super) transcript: Transcript,
     pub(super) past: Past,
     pub(super) lesson: LessonBuilder,
+    /// The record for time travel, if the page has asked for one.
+    pub(super) recorder: Option<Recorder>,
     /// The last event that the transcript has seen.
     last_event: EventId,
     /// The unfinished part of the current statement.
@@ -136,6 +139,7 @@ impl Player {
             transcript: Transcript::default(),
             past: Past::for_text(opening.config.rules),
             lesson: LessonBuilder::default(),
+            recorder: None,
             last_event: EventId(0),
             pending: None,
             steps_left: u64::MAX,
@@ -327,6 +331,11 @@ impl Player {
         self.simulation
     }
 
+    /// Returns the run's history, if it was [recorded](super::Preparation::recording).
+    pub fn into_history(self) -> Option<History> {
+        Some(self.recorder?.into_history(self.simulation))
+    }
+
     pub(super) fn act(&mut self, action: Action) -> Result<(), PlayError> {
         self.simulation.act(action).map_err(refused)?;
         self.observe_events()
@@ -405,6 +414,9 @@ impl Player {
         trace.after(self.last_event).for_each(|event| self.transcript.observe(event, world));
         self.transcript.follow(self.simulation.checkers().committed());
         self.last_event = trace.last_id();
+        if let Some(recorder) = &mut self.recorder {
+            recorder.observe(&self.simulation);
+        }
         self.past.update(&self.simulation);
         self.lesson.update(&self.simulation, &self.past);
 

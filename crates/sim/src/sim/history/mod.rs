@@ -45,6 +45,7 @@ mod comparison;
 mod dropped;
 mod leader_spans;
 mod mark;
+mod recorder;
 mod roles;
 mod seek;
 #[cfg(test)]
@@ -61,25 +62,19 @@ pub use comparison::{BranchSummary, Comparison, ServerStanding};
 pub use dropped::{DROPPED_MAX, Dropped, DroppedBlocks, Loss};
 pub use leader_spans::{LeaderSpan, LeaderSpans, STRETCHES_MAX, Stretch};
 pub use mark::{MARKS_MAX, Mark, MarkKind, Marks};
+pub use recorder::Recorder;
 pub use roles::{Role, RoleChange, Roles};
 pub use seek::{Moment, Seek};
 
 use super::run::{Recording, TurnResult};
 use super::{ActError, Action, Run, RunError, Simulation};
-use crate::trace::EventId;
 use raftbank_bank::base::Time;
 
 /// A simulation with the checkpoints and indexes needed to revisit its past.
 #[derive(Clone, Debug)]
 pub struct History {
     tip: Simulation,
-    checkpoints: Checkpoints,
-    marks: Marks,
-    leader_spans: LeaderSpans,
-    roles: Roles,
-    dropped: DroppedBlocks,
-    /// The last event that was added to the marks and the other indexes.
-    last_observed: EventId,
+    recorder: Recorder,
 }
 
 impl History {
@@ -96,18 +91,7 @@ impl History {
     /// # Panics
     /// If the simulation has already made a turn.
     pub(crate) fn paced(tip: Simulation, pace: Pace) -> Self {
-        let checkpoints = Checkpoints::new(&tip, pace);
-        let mut history = Self {
-            tip,
-            checkpoints,
-            marks: Marks::default(),
-            leader_spans: LeaderSpans::default(),
-            roles: Roles::default(),
-            dropped: DroppedBlocks::default(),
-            last_observed: EventId(0),
-        };
-        history.record_events();
-        history
+        Recorder::paced(&tip, pace).into_history(tip)
     }
 
     /// Starts a replay of a run that builds its history.
@@ -129,26 +113,26 @@ impl History {
 
     /// Returns the bookmarks on the run's notable events.
     pub fn marks(&self) -> &Marks {
-        &self.marks
+        &self.recorder.marks
     }
 
     /// Returns the periods of each leader, and those in which the network was cut or degraded.
     pub fn leader_spans(&self) -> &LeaderSpans {
-        &self.leader_spans
+        &self.recorder.leader_spans
     }
 
     /// Returns each server's role over time.
     pub fn roles(&self) -> &Roles {
-        &self.roles
+        &self.recorder.roles
     }
 
     /// Returns the blocks that were in some log but never committed.
     pub fn dropped(&self) -> &DroppedBlocks {
-        &self.dropped
+        &self.recorder.dropped
     }
 
     pub fn checkpoints(&self) -> &Checkpoints {
-        &self.checkpoints
+        &self.recorder.checkpoints
     }
 
     /// Like [`Simulation::act`].
@@ -176,14 +160,14 @@ impl History {
     /// records the new events.
     pub fn drive<T>(&mut self, drive: impl FnOnce(&mut Simulation) -> T) -> T {
         let result = drive(&mut self.tip);
-        self.record_events();
+        self.recorder.observe(&self.tip);
         result
     }
 
     /// Starts a seek to a moment of this run. `shown` is the simulation being viewed, which is used
     /// as the starting point if it is nearer to the target than any checkpoint.
     pub fn seek(&self, to: Moment, shown: Option<&Simulation>) -> Seek {
-        let checkpoint = self.checkpoints.before(to, &self.tip);
+        let checkpoint = self.checkpoints().before(to, &self.tip);
         let nearer = shown.filter(|shown| {
             let world = shown.world();
             let trace = shown.trace();
@@ -203,38 +187,12 @@ impl History {
 
     /// Returns the turn at which a seek would start without `shown`.
     pub fn begins_at(&self, to: Moment) -> u64 {
-        self.checkpoints.before(to, &self.tip).turn()
+        self.checkpoints().before(to, &self.tip).turn()
     }
 
     /// Builds the history of a branch that starts with this simulation.
     fn fork(&self, from: Simulation) -> Self {
-        let turn = from.world().turn();
-        Self {
-            checkpoints: self.checkpoints.up_to(turn),
-            marks: self.marks.up_to(turn),
-            leader_spans: self.leader_spans.up_to(from.world().now()),
-            roles: self.roles.up_to(from.world().now()),
-            dropped: self.dropped.fork(turn, from.world()),
-            last_observed: from.trace().last_id(),
-            tip: from,
-        }
-    }
-
-    /// Adds the last turn's events to the timeline's indexes, and takes a checkpoint if one is due.
-    fn record_events(&mut self) {
-        let Self { tip, checkpoints, marks, leader_spans, roles, dropped, last_observed } = self;
-        let turn = tip.world().turn();
-        if tip.trace().last_id() > *last_observed {
-            for event in tip.trace().after(*last_observed) {
-                marks.observe(turn, event);
-                leader_spans.observe(event, tip.world());
-                roles.observe(event);
-                dropped.observe(turn, event, tip.world());
-            }
-            *last_observed = tip.trace().last_id();
-            marks.observe_findings(turn, tip.world().now(), tip.checkers());
-        }
-        checkpoints.offer(tip);
+        self.recorder.up_to(&from).into_history(from)
     }
 }
 

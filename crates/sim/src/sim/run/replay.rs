@@ -10,6 +10,7 @@ use super::{
     Finding, InitialView, OPEN_END, Recording, ReplayChecksum, Run, RunError, Sealer, TurnResult,
 };
 use crate::sim::Simulation;
+use crate::sim::history::{History, Recorder};
 use raftbank_bank::base::verdict::Verdict;
 use raftbank_bank::base::{Revision, Rules, Time};
 
@@ -22,6 +23,7 @@ pub struct Replay {
     simulation: Simulation,
     run: Run,
     sealer: Option<Sealer>,
+    recorder: Option<Recorder>,
     by_times: Option<ByTimes>,
     budget: Budget,
     retry: Option<Retry>,
@@ -51,8 +53,15 @@ impl Replay {
         run.check()?;
         let simulation = run.begin()?;
         let sealer = sealing.then(Sealer::default);
-        let budget = Budget::default();
-        let mut replay = Self { simulation, run, sealer, by_times: None, budget, retry: None };
+        let mut replay = Self {
+            simulation,
+            run,
+            sealer,
+            recorder: None,
+            by_times: None,
+            budget: Budget::default(),
+            retry: None,
+        };
         replay.update_seal();
         Ok(replay)
     }
@@ -60,6 +69,11 @@ impl Replay {
     /// Allows a second attempt on the oldest revision, if that revision could have made the run.
     pub(super) fn with_retry(self) -> Self {
         Self { retry: self.run.config.rules.for_oldest_engine().map(Retry::Possible), ..self }
+    }
+
+    /// Makes a new replay record the run's history too, for [`Self::into_history`].
+    pub fn recording(self) -> Self {
+        Self { recorder: Some(Recorder::new(&self.simulation)), ..self }
     }
 
     /// Makes the replay follow only the times of the actions: it executes each after everything
@@ -70,11 +84,12 @@ impl Replay {
         self
     }
 
-    /// Returns a copy that goes on with another run, which must equal this one up to here.
+    /// Returns a copy that goes on with another run, which must equal this one up to here. It
+    /// stays on this engine revision.
     pub fn continued_with(&self, run: Run) -> Result<Self, RunError> {
         let run = run.migrated();
         run.check()?;
-        Ok(Self { run, ..self.clone() })
+        Ok(Self { run, retry: None, ..self.clone() })
     }
 
     /// Replays at most `turns` turns (steps and actions). It stops early after an action, which may
@@ -107,7 +122,9 @@ impl Replay {
             Some(Retry::Possible(rules)) if result != Err(RunError::TooCostly) => {
                 let mut run = self.run.clone();
                 run.config.rules = rules;
-                let first = Box::new(std::mem::replace(self, run.replay_sealing()?));
+                let mut second = run.replay_sealing()?;
+                second.recorder = self.recorder.as_ref().map(|_| Recorder::new(&second.simulation));
+                let first = Box::new(std::mem::replace(self, second));
                 self.retry = Some(Retry::Running { first, result });
                 Ok(false)
             }
@@ -123,6 +140,9 @@ impl Replay {
         let ended =
             if self.by_times.is_some() { self.follow_times() } else { self.follow_steps()? };
         self.update_seal();
+        if let Some(recorder) = &mut self.recorder {
+            recorder.observe(&self.simulation);
+        }
         self.budget.charge(self.simulation.world())?;
         Ok(ended)
     }
@@ -240,5 +260,10 @@ impl Replay {
     /// Returns the simulation as far as it has been replayed.
     pub fn into_simulation(self) -> Simulation {
         self.simulation
+    }
+
+    /// Returns the history as far as it has been replayed, if the replay is [recording](Self::recording).
+    pub fn into_history(self) -> Option<History> {
+        Some(self.recorder?.into_history(self.simulation))
     }
 }
