@@ -20,6 +20,8 @@ pub(crate) enum Owner {
     Workbook,
     /// A tool that covers the bank.
     Tool,
+    /// A run or a lesson that is being loaded, which needs the processor.
+    Loading,
     /// The preference for reduced motion, once the last action has its result.
     ReducedMotion,
 }

@@ -9,6 +9,10 @@
 //! While the simulation is paused, everything is refreshed at once. The result of a command, and
 //! the moment at which playback stops, are therefore always shown consistently.
 
+/// The time for which work that the user waits for may block the page. A shorter slice would leave the
+/// processor idle for much of each frame.
+pub(crate) const BLOCKING_MS: f64 = 50.0;
+
 /// The interval between rounds of refreshing during playback.
 pub(crate) const REFRESH_MS: f64 = 100.0;
 

@@ -18,6 +18,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::CompareCommand;
 use crate::model::queries::actions::is_cut;
+use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::{DiagramState, Emphasis};
 use crate::model::standing::{Needs, leader_id};
 use crate::platform::address::Display;
@@ -29,9 +30,6 @@ use raftbank_scenario::View;
 use raftbank_sim::sim::history::{History, Moment};
 use raftbank_sim::sim::{Action, Run, Simulation};
 use raftbank_text::sentence;
-
-/// The time for catching up with a long run in each frame. Nothing else is drawn meanwhile.
-const CATCH_UP_MS: f64 = 24.0;
 
 const STEPS_PER_CLOCK_CHECK: u64 = 200;
 
@@ -281,7 +279,7 @@ impl Controller {
             result: Ok(false),
         });
         comparing.comparison.set_settings(options.settings);
-        let deadline = self.platform.clock_ms() + CATCH_UP_MS;
+        let deadline = self.platform.clock_ms() + BLOCKING_MS;
         comparing.result = comparing.comparison.advance_while(run, |steps| {
             // The clock is read only once in so many steps.
             !(steps + 1).is_multiple_of(STEPS_PER_CLOCK_CHECK)

@@ -7,10 +7,15 @@
 //! `clock`).
 
 use super::{Controller, Effect};
+use crate::model::render_schedule::BLOCKING_MS;
 use raftbank_bank::base::Time;
 
 /// The engine's time budget per frame.
 pub(super) const WORK_MS: f64 = 8.0;
+
+/// The same above real-time speed, where nobody can follow a message. The longer a frame is, the more
+/// blocks a snapshot replaces before they are stored. But a press must be answered in about this time.
+pub(crate) const TOP_SPEED_WORK_MS: f64 = 100.0;
 
 /// The cap on the real time that one frame counts for.
 const FRAME_MS_MAX: f64 = 100.0;
@@ -34,18 +39,17 @@ impl Controller {
     }
 
     /// Does the work of the frame at real time `at`, in milliseconds. Returns whether the engine is
-    /// running as fast as it can, in which case most frames should draw nothing.
+    /// loading or running as fast as it can, in which case most frames should draw nothing.
     pub(crate) fn advance_frame(&mut self, at: f64) -> bool {
-        self.screen.needs_paint = false;
+        // Drawing the whole page has used up most of this frame.
+        let has_drawn = std::mem::take(&mut self.screen.needs_paint);
+        let budget_ms = |usual_ms| if has_drawn { WORK_MS } else { usual_ms };
         let real_ms = at - self.clock.last_frame.replace(at).unwrap_or(at);
         let counted_ms = real_ms.clamp(0.0, FRAME_MS_MAX);
         let was_advancing = self.is_advancing();
         let was_rushing = self.session.run.script.fast_forward_to.is_some();
 
-        // A lesson loads off screen, so the run that is shown can move in the same frame.
-        if self.lessons.loading.is_some() {
-            self.continue_loading(WORK_MS);
-        }
+        self.continue_loading(budget_ms(BLOCKING_MS));
 
         // Only one of these may move the moment that is shown.
         let mut is_at_top_speed = false;
@@ -54,8 +58,8 @@ impl Controller {
         } else if self.session.run.script.fast_forward_to.is_some() {
             self.fast_forward(WORK_MS);
         } else if was_advancing && !self.session.is_switching() {
-            is_at_top_speed =
-                self.play_frame(counted_ms, real_ms) || self.lessons.scripted_runs > 0;
+            is_at_top_speed = self.play_frame(counted_ms, real_ms, budget_ms(TOP_SPEED_WORK_MS))
+                || self.lessons.scripted_runs > 0;
             self.pause_at_event();
             self.clock.rest.pass(counted_ms);
         }
@@ -72,7 +76,7 @@ impl Controller {
         if self.plan_deadline_ms().is_some_and(|due_ms| due_ms <= self.platform.clock_ms()) {
             self.screen.schedule.request_full_refresh();
         }
-        is_at_top_speed && self.is_advancing()
+        is_at_top_speed && self.is_advancing() || self.lessons.loading.is_some()
     }
 
     /// Advances the simulation towards `target` for at most `work_ms`. Returns whether it got

@@ -8,13 +8,14 @@
 //! which the user must reach a goal.
 
 use super::Controller;
-use super::lesson_loader::{BLOCKING_MS, Loading};
+use super::lesson_loader::Loading;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::challenge_progress::ChallengeProgress;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::auto_speed::Pacer;
 use crate::model::command::LessonCommand;
+use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;

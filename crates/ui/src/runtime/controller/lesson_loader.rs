@@ -2,18 +2,19 @@
 //!
 //! A scenario is first played off screen, and jumping to another step replays its run up to that
 //! step. Either can be slow, so both work in slices, as a seek does; a quick load finishes within
-//! the command that started it. The page keeps showing the current run until loading succeeds, so a
-//! failed or cancelled load changes nothing.
+//! the command that started it. The page keeps showing the current run, with its clock held,
+//! until loading succeeds, so a failed or cancelled load changes nothing.
 
 use super::Controller;
-use super::payment_file::PaymentLoad;
 use super::reload::Moves;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
 use crate::features::sidebar::start::step_index;
+use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
+use raftbank_scenario::payment_file::Reading;
 use raftbank_scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
     TextOrigin,
@@ -26,9 +27,6 @@ use std::rc::Rc;
 pub(super) const STEPS_MAX: u64 = 2_000_000;
 
 pub(super) const STEPS_PER_CLOCK_CHECK: u64 = 128;
-
-/// The time for which a load may block before the user notices.
-pub(super) const BLOCKING_MS: f64 = 50.0;
 
 /// The time for which a lesson's next run loads without showing progress.
 const NEXT_RUN_MS: f64 = 400.0;
@@ -65,18 +63,9 @@ impl Start {
 /// The current phase of loading a lesson, or a file of payments.
 pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
-    Preparing {
-        preparation: Box<Preparation>,
-        text: Rc<str>,
-        source: Source,
-        start: Start,
-    },
+    Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
     /// Grading a solution of the scenario's challenge.
-    Grading {
-        grading: Box<Regrading>,
-        player: Box<LessonPlayer>,
-        submission: Submission,
-    },
+    Grading { grading: Box<Regrading>, player: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Replaying {
         replay: Box<HistoryReplay>,
@@ -85,7 +74,8 @@ pub(super) enum Loading {
         shown_from_ms: f64,
         then: Option<AfterReplay>,
     },
-    Payments(PaymentLoad),
+    /// Playing a file of payments.
+    Payments(Box<Preparation>, Reading),
 }
 
 /// The part of a [`Start`] that needs the lesson on screen.
@@ -216,7 +206,7 @@ impl Controller {
                     Err(error) => self.report_scenario_error(&text, &error),
                 }
             }
-            Loading::Payments(load) => self.continue_payments(load),
+            Loading::Payments(preparation, reading) => self.continue_payments(preparation, reading),
             Loading::Grading { mut grading, player, submission } => {
                 match grading.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(None) => {
@@ -309,7 +299,9 @@ impl Controller {
             Some(Loading::Preparing { preparation, .. }) => {
                 ("Loading the scenario", preparation.progress())
             }
-            Some(Loading::Payments(load)) => ("Playing the payments", load.progress()),
+            Some(Loading::Payments(preparation, _)) => {
+                ("Playing the payments", preparation.progress())
+            }
             Some(Loading::Grading { grading, .. }) => ("Grading the solution", grading.progress()),
             Some(Loading::Replaying { shown_from_ms, .. })
                 if self.platform.clock_ms() < *shown_from_ms =>

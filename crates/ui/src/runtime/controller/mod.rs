@@ -69,6 +69,7 @@ mod view_models;
 mod workspace;
 
 pub(crate) use commands::{BrowserRequest, Sequel};
+pub(crate) use frame::TOP_SPEED_WORK_MS;
 pub(crate) use lesson_loader::Start;
 pub(crate) use page::PageModel;
 pub(crate) use platform::{Effect, Platform};

@@ -21,10 +21,6 @@ const SPEED_KEY: &str = "raftbank-speed";
 /// The step limit for skipping straight to the next timeline event.
 const SKIP_STEPS_MAX: u32 = 5_000;
 
-/// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
-/// speed, but a press must still be answered in about a tenth of a second.
-const FAST_FORWARD_WORK_MS: f64 = 100.0;
-
 /// Returns the speed that the user chose last. An embed looks the same to everybody, and ignores it.
 pub(super) fn saved_speed(platform: &dyn Platform, display: Display) -> Speed {
     let saved = if display == Display::Embed { None } else { platform.storage_get(SPEED_KEY) };
@@ -49,8 +45,9 @@ impl Controller {
     }
 
     /// Advances by one frame, which took `real_ms` and counts for `counted_ms`. Pauses at the run's
-    /// scheduled pause. Returns whether the engine fell behind a speed above real time.
-    pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64) -> bool {
+    /// scheduled pause. Above real time, the engine gets `fast_work_ms`. Returns whether it
+    /// fell behind such a speed.
+    pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64, fast_work_ms: f64) -> bool {
         // A scheduled pause applies only to the live branch, and only once.
         let from = self.simulation().world().now();
         let is_live = self.branches().is_viewing_live();
@@ -72,7 +69,7 @@ impl Controller {
                 let exact = counted_ms * speed as f64 + self.session.run.remainder;
                 self.session.run.remainder = exact.fract();
                 let is_fast = speed > 1_000;
-                let work_ms = if is_fast { FAST_FORWARD_WORK_MS } else { WORK_MS };
+                let work_ms = if is_fast { fast_work_ms } else { WORK_MS };
                 let kept_up = self.run_until(until.min(from + Span::us(exact as u64)), work_ms);
                 is_at_top_speed = is_fast && !kept_up;
                 let covered = self.simulation().world().now().since(from);

@@ -5,9 +5,10 @@
 //! *slides*, which show a forged block themselves.
 
 use super::Controller;
-use super::lesson_loader::{BLOCKING_MS, Start};
+use super::lesson_loader::Start;
 use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
 use crate::features::lesson::tour;
+use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Selection;
 use crate::platform::address::Display;
 use raftbank_bank::base::Span;

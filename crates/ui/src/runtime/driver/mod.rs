@@ -217,7 +217,11 @@ impl Driver {
     fn run_frame(&mut self, at: f64) {
         self.frame = None;
         let is_at_top_speed = self.controller.advance_frame(at);
-        if is_at_top_speed { self.show_progress() } else { self.show_frame(at) }
+        if is_at_top_speed {
+            self.show_progress();
+        } else {
+            self.show_frame(at);
+        }
     }
 
     /// Carries out the effects that the controller has queued, in their order.

@@ -3,6 +3,7 @@
 use super::{Driver, Runtime, reload};
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
+use crate::model::render_schedule::BLOCKING_MS;
 use crate::platform::address::{Destination, LinkTarget};
 use crate::platform::{browser, crash_journal};
 use crate::runtime::session::{Load, LoadTicket, OpenMode, SessionError};
@@ -12,9 +13,6 @@ use raftbank_nakamoto::Settings;
 use raftbank_sim::sim::{Run, RunError};
 use raftbank_text::sentence;
 use wasm_bindgen_futures::spawn_local;
-
-/// The engine's time budget between two yields to the browser.
-const SLICE_MS: f64 = 12.0;
 
 /// Opens the run that the page was loaded for: one saved after a panic, the one in the address, or
 /// the one shown before a reload.
@@ -117,7 +115,7 @@ pub(super) async fn in_slices(
     report: impl Fn(f64) -> bool,
 ) -> Result<(), SessionError> {
     loop {
-        let end = browser::clock_ms() + SLICE_MS;
+        let end = browser::clock_ms() + BLOCKING_MS;
         let mut done = 0.0;
         while browser::clock_ms() < end {
             match advance()? {

@@ -53,13 +53,16 @@ impl Driver {
     }
 
     /// Refreshes the page now and then, while the engine runs as fast as it can. Everything changes
-    /// from one such frame to the next, so drawing each would take a third of the time.
-    pub(super) fn show_progress(&mut self) {
+    /// from one such frame to the next, so drawing each would take a third of the time. Returns whether
+    /// a refresh was due.
+    pub(super) fn show_progress(&mut self) -> bool {
         let is_scripted = self.controller.lessons.scripted_runs > 0;
         let interval = if is_scripted { SCRIPT_REFRESH_MS } else { TOP_SPEED_REFRESH_MS };
-        if browser::clock_ms() - self.refreshed_ms >= interval {
+        let is_due = browser::clock_ms() - self.refreshed_ms >= interval;
+        if is_due {
             self.refresh();
         }
+        is_due
     }
 
     /// Refreshes the page, and paints the diagram again once Yew has rendered it.

@@ -1,18 +1,20 @@
 //! Advances or rewinds virtual time on request, for `window.raftbank.run` and `seek`.
 
 use super::{Driver, Runtime};
+use crate::runtime::controller::TOP_SPEED_WORK_MS;
 use gloo_timers::future::TimeoutFuture;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::history::Moment;
 
-/// The engine's time budget between two yields to the browser. Each yield takes at least 4 ms.
-const SLICE_MS: f64 = 100.0;
+/// The time within which the browser shows what was drawn, if nothing keeps it busy.
+const FRAME_MS: u32 = 17;
 
 impl Runtime {
     /// Waits for a seek or a change of bank to finish, and returns the time that is shown then.
     async fn wait_for_seek(&self) -> Option<Time> {
         let is_done = |driver: &mut Driver| {
-            !driver.controller.session.is_switching() && driver.controller.continue_seek(SLICE_MS)
+            !driver.controller.session.is_switching()
+                && driver.controller.continue_seek(TOP_SPEED_WORK_MS)
         };
         while self.with(is_done) == Some(false) {
             TimeoutFuture::new(0).await;
@@ -40,9 +42,14 @@ impl Runtime {
             driver.controller.lessons.scripted_runs += 1;
             let _ = driver.controller.resume_lesson();
         });
-        while self.with(|driver| driver.controller.run_until(target, SLICE_MS)) == Some(false) {
-            self.with(Driver::show_progress);
+        while self.with(|driver| driver.controller.run_until(target, TOP_SPEED_WORK_MS))
+            == Some(false)
+        {
+            let has_refreshed = self.with(Driver::show_progress) == Some(true);
             self.yield_to_browser().await;
+            if has_refreshed {
+                TimeoutFuture::new(FRAME_MS).await;
+            }
         }
         self.with(|driver| {
             driver.controller.lessons.scripted_runs -= 1;

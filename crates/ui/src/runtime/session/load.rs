@@ -2,7 +2,7 @@
 //!
 //! Nothing on the page changes until the replay has reached its end. If the run's seal (its replay
 //! checksum) does not match, or it cannot be replayed exactly, the closest replay is shown with a
-//! warning.
+//! warning. One replay checks the seal and records the history that time travel needs.
 
 use super::{Arrival, LoadTicket, OpenRun, Script};
 use crate::features::run_kind::RunKind;
@@ -12,13 +12,13 @@ use crate::model::queries::faults;
 use crate::model::rerun::Rerun;
 use raftbank_bank::base::verdict::Verdict;
 use raftbank_bank::base::{Rules, Time};
-use raftbank_sim::sim::history::{History, HistoryReplay};
+use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::run::{Finding, Stamp};
 use raftbank_sim::sim::{Action, Replay, Run, RunError, Simulation, Stamped};
 use raftbank_text::count;
 
 /// The number of turns (simulation steps and actions) in one call of [`Load::advance`].
-const TURNS_PER_SLICE: u64 = 500;
+pub(super) const TURNS_PER_SLICE: u64 = 128;
 
 /// The relation of a loaded run to the one that is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,8 @@ pub(crate) struct Load {
     pub(super) ticket: LoadTicket,
     pub(super) mode: OpenMode,
     run: Run,
-    phase: Phase,
+    /// `None` after an error.
+    phase: Option<Phase>,
     /// The actions after the moment at which the run opens, to be applied during playback.
     pending_actions: Vec<Stamped>,
     /// The reason why the replay differs from the original run.
@@ -47,18 +48,30 @@ pub(crate) struct Load {
 
 enum Phase {
     /// Repeating the run under other rules. It is to be watched from the action at this position.
-    Repeating { rerun: Box<Rerun>, watched_from: Option<usize> },
-    /// Replaying the whole run, to compare it with its seal.
-    Checking { replay: Box<Replay>, is_exact: bool },
+    Repeating {
+        rerun: Box<Rerun>,
+        watched_from: Option<usize>,
+    },
+    /// Replaying the whole run, to compare it with its seal. `opening` is a copy of the replay from
+    /// the last step before the moment at which the run opens.
+    Checking {
+        replay: Box<Replay>,
+        is_exact: bool,
+        opening: Option<Box<Replay>>,
+    },
     /// Replaying up to the moment at which the run opens. `rest` has the actions after it.
-    Rewinding { replay: Box<Replay>, rest: Vec<Stamped>, whole: Box<Run> },
-    /// Replaying once more, to record the history that time travel needs.
-    Recording(Box<HistoryReplay>),
+    Rewinding {
+        replay: Box<Replay>,
+        rest: Vec<Stamped>,
+        whole: Box<History>,
+    },
+    Done(Box<History>),
 }
 
 impl Load {
     pub(super) fn new(run: Run, mode: OpenMode, ticket: LoadTicket) -> Result<Self, RunError> {
-        let phase = Phase::Checking { replay: Box::new(run.clone().open()?), is_exact: true };
+        let replay = Box::new(run.clone().open()?.recording());
+        let phase = Phase::Checking { replay, is_exact: true, opening: None };
         Ok(Self::in_phase(phase, run, mode, ticket))
     }
 
@@ -83,6 +96,7 @@ impl Load {
     }
 
     fn in_phase(phase: Phase, run: Run, mode: OpenMode, ticket: LoadTicket) -> Self {
+        let phase = Some(phase);
         Self { ticket, mode, run, phase, pending_actions: Vec::new(), warning: None, note: None }
     }
 
@@ -92,64 +106,91 @@ impl Load {
 
     /// Replays one slice. Returns the fraction that is done, or `None` once the run can be shown.
     pub(crate) fn advance(&mut self) -> Result<Option<f64>, RunError> {
-        match &mut self.phase {
-            Phase::Repeating { rerun, .. } => {
-                if !rerun.advance() {
-                    return Ok(Some(rerun.progress()));
-                }
-                self.end_repetition()?;
-            }
-            Phase::Checking { replay, is_exact } => match replay.advance(TURNS_PER_SLICE) {
-                Ok(false) => return Ok(Some(replay.progress())),
-                Ok(true) => self.end_check()?,
-                // The run does not replay exactly, so start again and apply its actions by time.
-                Err(RunError::Stamps | RunError::Action(..))
-                    if *is_exact && self.mode != OpenMode::Successor =>
-                {
-                    **replay = self.run.clone().replay_sealing()?.by_times();
-                    *is_exact = false;
-                }
-                Err(error) => return Err(error),
-            },
-            Phase::Rewinding { replay, rest, whole } => match replay.advance(TURNS_PER_SLICE) {
-                Ok(false) => return Ok(Some(replay.progress())),
-                Ok(true) => {
-                    self.pending_actions = std::mem::take(rest);
-                    self.phase = Phase::recording(replay.simulation().to_run())?;
-                }
-                // The opening moment does not fit the run, so its end is shown.
-                Err(_) => self.phase = Phase::recording((**whole).clone())?,
-            },
-            Phase::Recording(replay) => {
-                if replay.advance(TURNS_PER_SLICE)? {
-                    return Ok(None);
-                }
-            }
-        }
-        Ok(Some(1.0))
+        let Some(phase) = self.phase.take() else { return Ok(None) };
+        let phase = self.advance_phase(phase)?;
+        Ok(match self.phase.insert(phase) {
+            Phase::Repeating { rerun, .. } => Some(rerun.progress()),
+            Phase::Checking { replay, .. } => Some(replay.progress()),
+            Phase::Rewinding { .. } => Some(1.0),
+            Phase::Done(_) => None,
+        })
     }
 
-    /// Notes what could not be repeated, and starts the next phase.
-    fn end_repetition(&mut self) -> Result<(), RunError> {
-        let Phase::Repeating { rerun, watched_from } = &self.phase else { return Ok(()) };
+    /// Replays one slice of a phase, and returns what is left of it, or else the next phase.
+    fn advance_phase(&mut self, phase: Phase) -> Result<Phase, RunError> {
+        match phase {
+            Phase::Repeating { mut rerun, watched_from } => {
+                if rerun.advance() {
+                    return self.end_repetition(*rerun, watched_from);
+                }
+                Ok(Phase::Repeating { rerun, watched_from })
+            }
+            Phase::Checking { mut replay, is_exact, mut opening } => {
+                match self.check_slice(&mut replay, &mut opening) {
+                    Ok(false) => Ok(Phase::Checking { replay, is_exact, opening }),
+                    Ok(true) => self.end_check(*replay, opening.as_deref()),
+                    // The run does not replay exactly, so start again and apply its actions by time.
+                    Err(RunError::Stamps | RunError::Action(..))
+                        if is_exact && self.mode != OpenMode::Successor =>
+                    {
+                        *replay = self.run.clone().replay_sealing()?.by_times().recording();
+                        Ok(Phase::Checking { replay, is_exact: false, opening: None })
+                    }
+                    Err(error) => Err(error),
+                }
+            }
+            Phase::Rewinding { mut replay, rest, whole } => match replay.advance(TURNS_PER_SLICE) {
+                Ok(false) => Ok(Phase::Rewinding { replay, rest, whole }),
+                Ok(true) => {
+                    self.pending_actions = rest;
+                    Ok(Phase::Done(Box::new(history_of(*replay))))
+                }
+                // The opening moment does not fit the run, so its end is shown.
+                Err(_) => Ok(Phase::Done(whole)),
+            },
+            Phase::Done(_) => Ok(phase),
+        }
+    }
+
+    /// Like [`Replay::advance`], but copies the replay into `opening` when it passes that moment.
+    fn check_slice(
+        &self,
+        replay: &mut Replay,
+        opening: &mut Option<Box<Replay>>,
+    ) -> Result<bool, RunError> {
+        let before = replay.simulation().world().steps();
+        let from = self.run.initial_view.from.filter(|from| before < from.after_steps);
+        let turns =
+            from.map_or(TURNS_PER_SLICE, |from| TURNS_PER_SLICE.min(from.after_steps - before));
+        let has_ended = replay.advance(turns)?;
+        let world = replay.simulation().world();
+        if from.is_some_and(|from| world.steps() == from.after_steps && world.now() <= from.at) {
+            *opening = Some(Box::new(replay.clone()));
+        }
+        Ok(has_ended)
+    }
+
+    /// Notes what could not be repeated, and returns the next phase.
+    fn end_repetition(
+        &mut self,
+        rerun: Rerun,
+        watched_from: Option<usize>,
+    ) -> Result<Phase, RunError> {
         self.warning = (rerun.skipped() > 0).then(|| {
             format!(
                 "This is not the same run: {} could not be repeated under these rules.",
                 count(rerun.skipped(), "action")
             )
         });
-        let whole = rerun.history.tip().to_run();
+        let actions = rerun.history.tip().world().actions();
         let repeated_before = |position| rerun.results.iter().take(position).flatten().count();
-        let first = watched_from.and_then(|position| whole.actions.get(repeated_before(position)));
+        let first = watched_from.and_then(|position| actions.get(repeated_before(position)));
         let opens_at = first.map(|first| Stamp { at: first.at, after_steps: first.after_steps });
-        self.phase = Phase::opening(whole, opens_at)?;
-        Ok(())
+        Phase::opening(rerun.history, opens_at, None)
     }
 
-    /// Notes how the finished replay compares with the original, and starts the next phase.
-    fn end_check(&mut self) -> Result<(), RunError> {
-        let Phase::Checking { replay, .. } = &self.phase else { return Ok(()) };
-        let whole = replay.simulation().to_run();
+    /// Notes how the finished replay compares with the original, and returns the next phase.
+    fn end_check(&mut self, replay: Replay, opening: Option<&Replay>) -> Result<Phase, RunError> {
         // A broken seal gets a warning. A run of an older engine gets a note if it still replays
         // the same, and a warning if it does not.
         let finding = replay.finding();
@@ -162,17 +203,15 @@ impl Load {
 
         // The moment at which the run opens means something only in the original run.
         let opens_at = if matches_original { self.run.initial_view.from } else { None };
-        self.phase = Phase::opening(whole, opens_at)?;
-        Ok(())
+        Phase::opening(history_of(replay), opens_at, opening)
     }
 
     /// Returns the replayed run, paused, or `None` if the replay has not finished. `speed` applies
     /// unless the run has its own.
     pub(super) fn into_run(self, speed: Speed) -> Option<OpenRun> {
-        let Phase::Recording(replay) = self.phase else { return None };
-        let history: History = replay.into_history();
+        let Some(Phase::Done(history)) = self.phase else { return None };
         let turn = history.tip().world().turn();
-        let mut run = OpenRun { speed, ..OpenRun::new(history) };
+        let mut run = OpenRun { speed, ..OpenRun::new(*history) };
         run.entry.is_used = !self.run.actions.is_empty() || !self.run.disks.is_empty();
 
         // The actions after the opening moment are applied during playback.
@@ -220,14 +259,24 @@ fn lead_up(end: &Simulation, failed_at: Time) -> Option<usize> {
 }
 
 impl Phase {
-    /// Returns the phase that opens a run at a moment, or else at its end.
-    fn opening(whole: Run, opens_at: Option<Stamp>) -> Result<Self, RunError> {
-        let Some(from) = opens_at else { return Self::recording(whole) };
-        let (before, rest) = whole.clone().split_at(from);
-        Ok(Self::Rewinding { replay: Box::new(before.replay()?), rest, whole: Box::new(whole) })
+    /// Returns the phase that opens a run at a moment, or else at its end. The replay to that moment
+    /// goes on from `earlier`, if there is one.
+    fn opening(
+        whole: History,
+        opens_at: Option<Stamp>,
+        earlier: Option<&Replay>,
+    ) -> Result<Self, RunError> {
+        let whole = Box::new(whole);
+        let Some(from) = opens_at else { return Ok(Self::Done(whole)) };
+        let (before, rest) = whole.tip().to_run().split_at(from);
+        let replay = match earlier {
+            Some(earlier) => earlier.continued_with(before)?,
+            None => before.replay()?.recording(),
+        };
+        Ok(Self::Rewinding { replay: Box::new(replay), rest, whole })
     }
+}
 
-    fn recording(run: Run) -> Result<Self, RunError> {
-        Ok(Self::Recording(Box::new(History::replay(run)?)))
-    }
+fn history_of(replay: Replay) -> History {
+    replay.into_history().expect("every replay of a load is recording")
 }

@@ -6,7 +6,8 @@ use crate::model::command::Command;
 use crate::model::selection::Panel;
 use crate::model::shortcuts::Stride;
 use crate::platform::address::Display;
-use raftbank_bank::base::Span;
+use raftbank_bank::base::{Span, Time};
+use raftbank_sim::sim::history::Moment;
 
 /// The indexes of two speeds in the list.
 const ONE_TENTH: usize = 6;
@@ -87,4 +88,39 @@ fn a_lesson_opens_at_auto_speed() {
     assert_eq!(controller.session.run.speed, Speed::Auto);
     controller.send(Command::Return);
     assert_eq!(controller.session.run.speed, Speed::Fixed(11));
+}
+
+#[test]
+fn the_bank_stands_still_while_payments_are_played_and_goes_on_after_cancel() {
+    let mut controller = Browser { tick_ms: 10.0, ..Browser::default() }.open(Display::Page);
+    controller.send(Command::Speed(REAL_TIME));
+    controller.send(Command::Import("Alice Bob 1\nBob Alice 1\n".repeat(100)));
+    let before = controller.now();
+    for _ in 0..3 {
+        controller.frame(50.0);
+        let progress = controller.loading_progress().expect("the file is still being played");
+        assert!(progress.starts_with("Playing the payments…"), "{progress}");
+        assert_eq!(controller.now(), before);
+    }
+
+    controller.send(Command::CancelLoading);
+    controller.frame(50.0);
+    controller.frame(50.0);
+    assert!(controller.session.run.kind.is_own() && controller.now() > before);
+}
+
+#[test]
+fn a_file_of_payments_can_be_watched_from_its_start_to_the_same_end() {
+    let mut controller = open();
+    controller.send(Command::Import("Alice Bob 1\nBob Alice 1\n".repeat(100)));
+    let (end, last_event) = (controller.now(), controller.simulation().trace().last_id());
+    let history = controller.branches().viewed().history();
+    assert!(history.checkpoints().iter().len() > 1 && history.marks().after(0).is_some());
+
+    for time in [Time::ZERO, end] {
+        controller.start_seek(Moment::Time(time));
+        controller.finish_seek();
+        assert_eq!(controller.now(), time);
+    }
+    assert_eq!(controller.simulation().trace().last_id(), last_event);
 }

@@ -6,6 +6,7 @@ pub(crate) mod browser;
 mod cleared;
 mod evidence;
 mod files;
+mod loading;
 mod naming;
 mod navigation;
 mod previous;
