@@ -1,6 +1,6 @@
 // The Web Worker that reads logs: see tools/log-worker. It runs a second instance of the tools' module.
 //
-// It takes one request and posts numbers from 0 to 1 as it goes, then the reply's bytes or a sentence
+// It takes one request and posts numbers from 0 to 1 as it goes, then the reply's parts or a sentence
 // that says what went wrong. The page ends it, which is the only way to free its memory.
 
 const PIECE_BYTES = 1 << 20;
@@ -37,8 +37,14 @@ self.onmessage = async ({ data: { glue, module, files, wording } }) => {
     for (let parsed = job.advance(); parsed !== undefined; parsed = job.advance()) {
       report(READING + PARSING * parsed);
     }
-    const reply = job.finish();
-    self.postMessage(reply, [reply.buffer]);
+    // The page asks for each part after the first. With a queue of them, it would draw nothing.
+    const parts = job.finish();
+    for (let part = parts.take(); part; ) {
+      const asked = new Promise((resolve) => (self.onmessage = resolve));
+      self.postMessage(part, [part.buffer]);
+      part = parts.take();
+      await asked;
+    }
   } catch {
     self.postMessage(failure);
   }

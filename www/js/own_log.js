@@ -131,7 +131,10 @@ window.raftbankOwnLog = (() => {
 
     analyze(module, files, wording, hear) {
       const worker = new Worker("log-worker.js", { type: "module" });
-      worker.onmessage = ({ data }) => hear(data);
+      worker.onmessage = ({ data }) => {
+        hear(data);
+        if (data instanceof Uint8Array) worker.postMessage("next");
+      };
       worker.onerror = (event) => {
         event.preventDefault();
         hear("The log reader could not be loaded. Check the connection, and load the newest version of this page.");

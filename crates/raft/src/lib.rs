@@ -162,6 +162,7 @@ use membership::Memberships;
 use rand::RngExt;
 use read::{ForwardedRead, Reads};
 use refill::Loss;
+use serde::{Deserialize, Serialize};
 use snapshot::Incoming;
 use switches::Switches;
 use transfer::Transfer;
@@ -225,7 +226,7 @@ pub struct Raft<E> {
 }
 
 /// A server's role in the current term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Role {
     /// Responds to leaders and candidates.
     Follower,

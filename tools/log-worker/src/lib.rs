@@ -1,12 +1,16 @@
 //! Runs the log reader for the page, in a Web Worker.
 //!
-//! The page sends files and a [`Wording`], and [`decode`]s the reply. A long log thus never
+//! The page sends files and a [`Wording`], and its [`Receiver`] takes the reply. A long log thus never
 //! blocks the page. `www/log-worker.js` drives a [`Job`], which `raftbank-tools` exports.
 //!
 //! The *page* is Raftbank's browser app, and the *log reader* is `raftbank_logs`, which checks and
 //! diagnoses the logs of a Raft cluster.
 
-use raftbank_logs::{Analysis, Examination, FileSet, Options, Pattern};
+mod reply;
+
+pub use reply::{Receiver, Reply};
+
+use raftbank_logs::{Examination, FileSet, Options, Pattern};
 use serde::{Deserialize, Serialize};
 
 /// User-defined keywords and patterns for a log's own wording.
@@ -79,29 +83,20 @@ impl Job {
         self.0.as_mut().ok()?.advance()
     }
 
-    /// Analyses the log and returns the encoded reply. A log without events is not a failure,
+    /// Analyses the log and returns the parts of the reply. A log without events is not a failure,
     /// because the user can still write patterns for its unread lines.
-    pub fn finish(self) -> Vec<u8> {
+    pub fn finish(self) -> impl Iterator<Item = Vec<u8>> {
         let log = self
             .0
             .and_then(|files| files.finish().map_err(|why| Failure::Unusable(why.to_string())));
-        let reply = log.map(|log| Examination::new(log).analyze());
-        postcard::to_vec(&reply).expect("every sequence has a known length")
+        reply::parts(log.map(|log| Box::new(Reply::new(Examination::new(log).analyze()))))
     }
-}
-
-/// Decodes a reply from [`Job::finish`].
-///
-/// # Errors
-/// If the job failed.
-pub fn decode(reply: &[u8]) -> Result<Analysis, Failure> {
-    postcard::from_bytes(reply).unwrap_or(Err(Failure::Protocol))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_logs::Outcome;
+    use raftbank_logs::{Analysis, Outcome};
 
     fn run(wording: &Wording, files: &[&str]) -> Result<Analysis, Failure> {
         let mut job = Job::new(&wording.to_json());
@@ -109,7 +104,8 @@ mod tests {
             job.begin_file(&format!("{number}.log"));
             job.push(text.as_bytes());
         }
-        decode(&job.finish())
+        let mut receiver = Receiver::default();
+        Ok(job.finish().find_map(|part| receiver.receive(&part)).unwrap()?.analysis)
     }
 
     #[test]
@@ -128,7 +124,6 @@ mod tests {
         let failure = run(&wording, &["1 LEAD S1 term=1\n"]).unwrap_err();
         assert!(matches!(failure, Failure::Pattern { pattern, .. } if pattern == "no kind"));
         assert!(matches!(run(&Wording::default(), &[" \n"]), Err(Failure::Unusable(_))));
-        assert_eq!(decode(&[0, 200]).unwrap_err(), Failure::Protocol);
         assert_eq!(run(&Wording::default(), &["hello\n"]).unwrap().outcome, Outcome::CannotTell);
     }
 }

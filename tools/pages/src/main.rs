@@ -40,7 +40,7 @@ mod exports {
     }
 
     /// One analysis of a set of log files. The worker begins each file, pushes its bytes in pieces,
-    /// has them parsed by `advance`, and gets the encoded result from `finish`.
+    /// has them parsed by `advance`, and gets the result from `finish`.
     #[wasm_bindgen]
     pub struct Job(raftbank_log_worker::Job);
 
@@ -64,8 +64,19 @@ mod exports {
             self.0.advance()
         }
 
-        pub fn finish(self) -> Vec<u8> {
-            self.0.finish()
+        pub fn finish(self) -> Parts {
+            Parts(Box::new(self.0.finish()))
+        }
+    }
+
+    /// The encoded parts of a job's result that have not been taken yet.
+    #[wasm_bindgen]
+    pub struct Parts(Box<dyn Iterator<Item = Vec<u8>>>);
+
+    #[wasm_bindgen]
+    impl Parts {
+        pub fn take(&mut self) -> Option<Vec<u8>> {
+            self.0.next()
         }
     }
 }

@@ -11,6 +11,7 @@ mod tests;
 use crate::{Log, Position, Report, Server, Servers};
 use raftbank_raft::base::{MAX_MEMBERS, ServerId};
 use raftbank_view::ClusterView;
+use serde::{Deserialize, Serialize};
 use state::{Cluster, State};
 use std::ops::Range;
 
@@ -22,7 +23,7 @@ const CHECKPOINT_EVENTS: usize = 4096;
 const SILENCE_US: u64 = 2_000_000;
 
 /// Random access to the moments of one run, each in a time that does not grow with the log.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Replay {
     events: Range<usize>,
     /// The servers of the views, with their names.

@@ -17,7 +17,7 @@ use file::{Initial, Input, Worker, WorkerMessage};
 use gloo_timers::future::TimeoutFuture;
 use log::Tab;
 use player::Player;
-use raftbank_log_worker::Failure;
+use raftbank_log_worker::{Failure, Reply};
 use raftbank_logs::Analysis;
 use raftbank_ui::model::selection::Pane;
 use raftbank_ui::model::tool::ToolRequest;
@@ -124,16 +124,17 @@ impl LogViewer {
 
     /// Shows the worker's result, and keeps the files for the next opening. After a failure, the log
     /// that was open stays open.
-    fn finish(&mut self, result: Result<Box<Analysis>, Failure>) {
+    fn finish(&mut self, result: Result<Box<Reply>, Failure>) {
         let Some(Reading { input, reason, .. }) = self.reading.take() else { return };
-        let analysis: Rc<Analysis> = match result {
-            Ok(analysis) => analysis.into(),
+        let Reply { analysis, replay } = match result {
+            Ok(reply) => *reply,
             Err(Failure::Pattern { pattern, reason: why }) if reason == Reason::Reworded => {
                 return self.rejection = Some((pattern, why));
             }
             Err(failure) => return self.notice = Some(failure.to_string()),
         };
-        self.log = LoadedLog::new(analysis.clone());
+        let analysis = Rc::new(analysis);
+        self.log = replay.and_then(|replay| LoadedLog::new(analysis.clone(), replay));
         self.unread = (self.log.is_none())
             .then(|| (analysis.clone(), Rc::new(Sidebar::without_run(&analysis))));
         if let Some(log) = &self.log {

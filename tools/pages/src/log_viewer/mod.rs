@@ -102,17 +102,17 @@ pub(crate) struct LoadedLog {
 
 impl LoadedLog {
     /// Opens the most relevant run at its first violation, or else at its end. Returns `None` if
-    /// the log has no events.
-    pub(crate) fn new(analysis: Rc<Analysis>) -> Option<Self> {
+    /// the log has no events. `replay` is that run's.
+    pub(crate) fn new(analysis: Rc<Analysis>, replay: Replay) -> Option<Self> {
         let (run, log) = (analysis.main_run()?, &analysis.report.log);
         let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
-        by_line.sort_by_key(|index| log.events[*index as usize].line);
+        by_line.sort_unstable_by_key(|index| (log.events[*index as usize].line, *index));
         let is_production = log.contexts().iter().any(|context| context.format.is_production());
 
         // Most fields that depend on the run are placeholders, which `show_run` fills in.
         let mut own = Self {
             key_lines_only: is_production || log.files().len() > 1,
-            replay: Replay::new(log, run),
+            replay,
             harness: Harness::default(),
             timing: spacetime::Timing::of(&analysis.report.diagram),
             analysis: analysis.clone(),

@@ -5,9 +5,10 @@ use super::{KnownLeader, State};
 use crate::context::Failure;
 use crate::{Content, Detail, EventKind, EventMessage, Format, Log, Server};
 use raftbank_raft::Role;
+use serde::{Deserialize, Serialize};
 
 /// The states of all servers.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(in crate::view) struct Cluster {
     /// Indexed by server number.
     states: Vec<State>,

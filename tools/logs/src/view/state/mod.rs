@@ -12,6 +12,7 @@ use crate::{Content, Detail, EventKind, EventMessage, Position, Server, Servers,
 use raftbank_raft::Role;
 use raftbank_raft::base::{Index, Membership, ServerId, Term};
 use raftbank_view::{Entry, ServerView, Slot, Status};
+use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
 /// The number of a server's newest entries that a view holds.
@@ -22,7 +23,7 @@ const INDEX_MAX: u64 = 1 << 53;
 
 /// One server's state according to the events so far. An event is identified by its position in the
 /// list of all events, a `usize`. A [`Position`], in contrast, is a log entry's index and term.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct State {
     /// The server's latest event.
     pub latest: Option<usize>,
@@ -60,7 +61,7 @@ pub(super) struct State {
 }
 
 /// A server's leader, according to its own lines.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 enum KnownLeader {
     #[default]
     Unknown,

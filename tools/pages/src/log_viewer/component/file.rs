@@ -2,8 +2,7 @@
 //! analyses them.
 
 use js_sys::{Array, Function, Promise, Uint8Array};
-use raftbank_log_worker::{Failure, Wording, decode};
-use raftbank_logs::Analysis;
+use raftbank_log_worker::{Failure, Receiver, Reply, Wording};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
@@ -99,13 +98,13 @@ pub(crate) fn of_text(text: &str, name: &str) -> Option<Vec<File>> {
 pub(crate) enum WorkerMessage {
     /// Progress from 0 to 1.
     Progress(f64),
-    Done(Result<Box<Analysis>, Failure>),
+    Done(Result<Box<Reply>, Failure>),
 }
 
 /// A running Web Worker, which is terminated on drop.
 pub(crate) struct Worker {
     terminate: Function,
-    _listener: Closure<dyn Fn(JsValue)>,
+    _listener: Closure<dyn FnMut(JsValue)>,
 }
 
 impl Worker {
@@ -113,14 +112,16 @@ impl Worker {
         input: &Input,
         on_message: impl Fn(WorkerMessage) + 'static,
     ) -> Result<Self, Failure> {
-        let listener = Closure::<dyn Fn(JsValue)>::new(move |message: JsValue| {
-            // The worker posts a number for progress, a string for a failure, and bytes for its
-            // result.
-            on_message(match (message.as_f64(), message.as_string()) {
-                (Some(done), _) => WorkerMessage::Progress(done),
-                (_, Some(why)) => WorkerMessage::Done(Err(Failure::Unusable(why))),
-                _ => WorkerMessage::Done(decode(&Uint8Array::from(message).to_vec()).map(Box::new)),
-            });
+        let mut receiver = Receiver::default();
+        let listener = Closure::<dyn FnMut(JsValue)>::new(move |message: JsValue| {
+            // The worker posts a number for progress, a string for a failure, and bytes for a part of
+            // its result.
+            let message = match (message.as_f64(), message.as_string()) {
+                (Some(done), _) => Some(WorkerMessage::Progress(done)),
+                (_, Some(why)) => Some(WorkerMessage::Done(Err(Failure::Unusable(why)))),
+                _ => receiver.receive(&Uint8Array::from(message).to_vec()).map(WorkerMessage::Done),
+            };
+            message.into_iter().for_each(&on_message);
         });
         let (files, wording) = (input.files.iter().collect(), input.wording.to_json());
         let started = STORE.with(|store| {

@@ -14,6 +14,12 @@ use raftbank_ui::model::selection::Pane;
 
 const DESKTOP: Pane = Pane::new(1000, 400);
 
+/// Opens an analysis as the page does, unless it has no events.
+fn load(analysis: Rc<Analysis>) -> Option<LoadedLog> {
+    let replay = Replay::new(&analysis.report.log, analysis.main_run()?);
+    LoadedLog::new(analysis, replay)
+}
+
 fn analyze(files: &[(&str, &str)]) -> Rc<Analysis> {
     let mut set = FileSet::new(&Options::default());
     for (name, text) in files {
@@ -24,7 +30,7 @@ fn analyze(files: &[(&str, &str)]) -> Rc<Analysis> {
 }
 
 fn open(text: &str) -> LoadedLog {
-    LoadedLog::new(analyze(&[("raft.log", text)])).expect("the log has events")
+    load(analyze(&[("raft.log", text)])).expect("the log has events")
 }
 
 /// Returns the label above the headline, and the line numbers cited as proof.
@@ -55,7 +61,7 @@ fn outage() -> LoadedLog {
             two += &line(second, asks);
         }
     }
-    LoadedLog::new(analyze(&[("one.log", &one), ("two.log", &two)])).expect("the log has events")
+    load(analyze(&[("one.log", &one), ("two.log", &two)])).expect("the log has events")
 }
 
 #[test]
@@ -83,7 +89,7 @@ fn a_quiet_majority_keeps_its_leader_while_a_member_is_cut_off() {
     let folder = "../../tests/data/production-logs/cut-off-member-blames-leader";
     let texts = ["n1.log", "n2.log", "n3.log"]
         .map(|name| (name, std::fs::read_to_string(format!("{folder}/{name}")).unwrap()));
-    let log = LoadedLog::new(analyze(&texts.each_ref().map(|(name, text)| (*name, &**text))));
+    let log = load(analyze(&texts.each_ref().map(|(name, text)| (*name, &**text))));
     let mut log = log.expect("the log has events");
     log.go_to(log.log().events.len() - 1);
     let summaries = log.cluster(DESKTOP).summaries;
@@ -191,7 +197,7 @@ fn thousands_of_leader_changes_leave_no_gap_in_the_timeline() {
 #[test]
 fn file_names_are_escaped() {
     let files = [("<img src=x>", "1 LEAD S1 term=1\n"), ("b", "1 FOLLOW S2 term=1\n")];
-    let svg = LoadedLog::new(analyze(&files)).expect("the log has events").cluster(DESKTOP).svg;
+    let svg = load(analyze(&files)).expect("the log has events").cluster(DESKTOP).svg;
     assert!(svg.contains("&lt;img") && !svg.contains("<img"));
 }
 

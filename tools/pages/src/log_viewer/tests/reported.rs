@@ -66,7 +66,7 @@ fn a_killed_leader_is_down_in_the_diagram() {
         line(30, format!("{member} became pre-candidate at term 2")),
     ];
     let analysis = analyze(&[("one.log", &one), ("two.log", &two.concat())]);
-    let mut log = LoadedLog::new(analysis).expect("the log has events");
+    let mut log = super::load(analysis).expect("the log has events");
     for (line, caption) in [(1, "a1b2: Leads term 2"), (6, "a1b2: Down"), (2, "a1b2: Follower")] {
         log.choose(line);
         let summary = &log.cluster(DESKTOP).summaries[0];
