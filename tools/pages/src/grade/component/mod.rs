@@ -29,13 +29,17 @@ const ADD_FOLDER: &str =
     "If another student sent the same, add the folder or the ZIP file instead.";
 
 /// The time for which grading may block the page.
-const SLICE_MS: f64 = 30.0;
+const SLICE_MS: f64 = 50.0;
 /// The same in a hidden tab, where the browser runs only one timer a second.
 const HIDDEN_SLICE_MS: f64 = 500.0;
 /// The number of the grader's steps between two looks at the clock.
 const STEPS_AT_ONCE: u64 = 500;
-/// The time between two redraws of the table during grading.
+/// The least time between two updates of the table during grading.
 const REDRAW_INTERVAL_MS: f64 = 250.0;
+/// An update goes through the whole class. So grading gets this many times as long before the next.
+const GRADING_PER_UPDATE: f64 = 20.0;
+/// The number of rows by which the table grows in one redraw, because a row takes a millisecond.
+const ROWS_PER_REDRAW: usize = 40;
 /// The number of rows that are drawn at first, and that *Show more* adds.
 const ROWS_AT_ONCE: usize = 500;
 
@@ -62,6 +66,8 @@ pub(crate) struct GradePage {
     next_slice: Option<Timeout>,
     notice: Option<String>,
     rows_shown: usize,
+    /// The number of rows that the table has grown to so far.
+    rows_drawn: usize,
     field: NodeRef,
     _listeners: Listeners,
 }
@@ -76,7 +82,8 @@ struct Results {
     /// The number of links that are graded or unreadable, and of all links.
     done: usize,
     links: usize,
-    taken_at_ms: f64,
+    /// The time at which these are to be replaced, if grading goes on.
+    expires_at_ms: f64,
 }
 
 /// The state of the download of the lessons' texts.
@@ -113,17 +120,13 @@ pub(crate) enum Message {
 
 impl Results {
     fn of(Gradebook { class, .. }: &Gradebook) -> Self {
+        let began_ms = Date::now();
         let (done, links) = class.progress();
         let rows = class.rows();
-        Self {
-            table: raftbank_grade::overview(&rows),
-            rows,
-            remarks: class.remarks(),
-            questions: if done == links { class.questions() } else { Vec::new() },
-            done,
-            links,
-            taken_at_ms: Date::now(),
-        }
+        let (table, remarks) = (raftbank_grade::overview(&rows), class.remarks());
+        let questions = if done == links { class.questions() } else { Vec::new() };
+        let interval_ms = REDRAW_INTERVAL_MS.max(GRADING_PER_UPDATE * (Date::now() - began_ms));
+        Self { rows, table, remarks, questions, done, links, expires_at_ms: began_ms + interval_ms }
     }
 
     fn is_complete(&self) -> bool {
@@ -164,6 +167,7 @@ impl GradePage {
 
     fn start_grading(&mut self, link: &Scope<Self>) {
         self.results = Results::of(self.shown());
+        self.rows_drawn = self.rows_drawn.min(self.results.rows.len()).max(ROWS_PER_REDRAW);
         self.schedule_slice(link);
     }
 
@@ -193,11 +197,28 @@ impl GradePage {
             self.lessons = Lessons::Fetching;
             link.send_future(async move { Message::Fetched(fetch(wanted).await) });
         }
-        let is_due = is_finished || Date::now() - self.results.taken_at_ms >= REDRAW_INTERVAL_MS;
+        let is_due = !self.results.is_complete()
+            && (is_finished || Date::now() >= self.results.expires_at_ms);
         if is_due {
             self.results = Results::of(self.shown());
+            return true;
         }
-        is_due
+        self.grow_table()
+    }
+
+    /// Returns whether graded rows have yet to be drawn.
+    fn is_table_behind(&self) -> bool {
+        let Results { rows, done, .. } = &self.results;
+        self.rows_drawn < self.rows_shown.min(rows.len()).min(*done)
+    }
+
+    /// Adds some rows to the table if it is behind, and returns whether it has.
+    fn grow_table(&mut self) -> bool {
+        let is_behind = self.is_table_behind();
+        if is_behind {
+            self.rows_drawn += ROWS_PER_REDRAW;
+        }
+        is_behind
     }
 
     fn supply(&mut self, texts: &[(&'static Entry, Option<String>)]) {
@@ -223,6 +244,7 @@ impl Component for GradePage {
             next_slice: None,
             notice: None,
             rows_shown: ROWS_AT_ONCE,
+            rows_drawn: ROWS_PER_REDRAW,
             field: NodeRef::default(),
             _listeners: Listeners::new(context.link()),
         };
@@ -302,7 +324,10 @@ impl Component for GradePage {
         true
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+    fn rendered(&mut self, context: &Context<Self>, _: bool) {
+        if self.results.is_complete() && self.is_table_behind() {
+            self.schedule_slice(context.link());
+        }
         if self.student.is_none() {
             memory::hold(&self.class);
         }
@@ -324,7 +349,7 @@ impl Component for GradePage {
                             { for self.results.rows.iter().map(table::lessons) }
                         } else {
                             { input::field(&self.field, is_empty, link) }
-                            { table::class(&self.results, self.rows_shown, link) }
+                            { table::class(&self.results, self.rows_drawn, self.rows_shown, link) }
                             { questions::view(&self.results.questions) }
                         }
                     </section>

@@ -13,17 +13,23 @@ const NAME: usize = 0;
 const RESULT: usize = 1;
 const NOTES: usize = 2;
 
-/// Renders the first `rows_shown` rows of the class.
-pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage>) -> Html {
+/// Renders the first `rows_drawn` of the class's first `rows_shown` rows.
+pub(super) fn class(
+    results: &Results,
+    rows_drawn: usize,
+    rows_shown: usize,
+    link: &Scope<GradePage>,
+) -> Html {
     if results.rows.is_empty() {
         return Html::default();
     }
 
     let heading: Rc<[String]> = results.table.heading.as_slice().into();
-    let rows =
-        results.rows.iter().zip(&results.table.cells).take(rows_shown).map(|(row, cells)| {
+    let rows = results.rows.iter().zip(&results.table.cells).take(rows_drawn.min(rows_shown)).map(
+        |(row, cells)| {
             html! { <ClassRow heading={heading.clone()} row={row.clone()} cells={cells.clone()} /> }
-        });
+        },
+    );
     html! {
         <>
             <table class="grade-table" aria-label="Class">
