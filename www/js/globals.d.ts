@@ -17,6 +17,24 @@ type WorkVersion = Required<StoredWorkVersion>;
 /** The log viewer's files, and the user's words and patterns as JSON. */
 type OwnLogs = { files: File[]; wording: string };
 
+/** The two places of one folder's written work: localStorage, and the copies in IndexedDB. */
+interface WorkPlace {
+  /** The name of the database. */
+  name: string;
+  /** The key of localStorage that changes with every text. */
+  timesKey: string;
+  localKeys(): string[];
+  readLocal(key: string): WorkVersion | undefined;
+  /** Returns whether localStorage has taken the version. If not, it is unchanged. */
+  writeLocal(version: WorkVersion): boolean;
+  removeLocal(key: string): void;
+  /** Begins a transaction. */
+  openCopies(mode: IDBTransactionMode): Promise<IDBObjectStore>;
+  readCopies(copies: IDBObjectStore): Promise<StoredWorkVersion[]>;
+  /** Stores the versions that `changesTo` returns for the stored ones, and resolves once they are flushed. */
+  updateCopies(copies: IDBObjectStore, changesTo: (stored: StoredWorkVersion[]) => WorkVersion[]): Promise<void>;
+}
+
 interface Window {
   /** Whether another tab holds the bank. */
   raftbankIsElsewhere: Promise<boolean>;
@@ -51,6 +69,8 @@ interface Window {
     /** `displaced` has what must be merged into other keys, because this one has no place for it. */
     merge(one: WorkVersion, other: WorkVersion): { merged: WorkVersion; displaced: WorkVersion[] };
   };
+  /** Takes a path such as `/` or `/course/`. */
+  raftbankWorkPlace(folder: string): WorkPlace;
   /** `get` and `set` throw if the browser refuses. */
   raftbankWork: {
     /** Brings back what localStorage has lost. It never rejects. */
@@ -77,7 +97,7 @@ interface Window {
     areFetched(files: File[]): boolean;
     /** Keeps the files for `first`: in memory if they `areFetched`, and otherwise in IndexedDB. */
     write(files: File[], wording: string): Promise<void>;
-    /** Starts a worker, and returns what ends it. `hear` gets progress, then a reply or a sentence. */
+    /** Starts a worker, and returns what ends it. `hear` gets progress, then a reply's parts or a sentence. */
     analyze(module: WebAssembly.Module, files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
   };
   /** Starts a worker, and returns what terminates it. `listener` gets messages, or null if it cannot run. */

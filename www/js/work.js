@@ -5,22 +5,22 @@
 // flushed when it is told to, and which localStorage.clear() does not touch. Either place is read before
 // it is written, and a version replaces only one that it continues: see work_versions.js. A deletion is
 // a version too, so a missing key has been lost, or did not fit.
+//
+// Each folder of a host has its own work, because two courses must not share their first answers. Releases up
+// to 0.8.0 kept all of it in the place that is now the root's, so a folder begins with a copy of that.
 window.raftbankWork = (() => {
-  const KEYS = /^raftbank-(work$|work\/|workbooks|answers|homework|student|lessons|draft|change-|lab-)/;
-  /** The key of each text's time. The histories are in it too, so that one write changes both. */
-  const TIMES = "raftbank-work-times";
-  const { result, connect, inTime } = window.raftbankIndexedDb;
+  /** The key whose text says that a folder has adopted the root's work. */
+  const ADOPTED = "raftbank-work/adopted";
+  const { inTime } = window.raftbankIndexedDb;
   const { parse, next, continues, merge } = window.raftbankWorkVersions;
+  const folder = new URL(".", location.href).pathname;
+  const place = window.raftbankWorkPlace(folder);
+  const root = folder === "/" ? undefined : window.raftbankWorkPlace("/");
 
   /** @type {Map<string, WorkVersion>} For each key, the version that continues all that this tab has seen. */
   const known = new Map();
   /** Brings other tabs the versions that do not fit into localStorage. */
   const otherTabs = openChannel();
-  /**
-   * The last value of TIMES that was read. Every read of a key needs it, and it grows with each workbook.
-   * @type {{ text: string, times: Record<string, any> }}
-   */
-  let parsedTimes = { text: "{}", times: {} };
   /** Whether the last use of IndexedDB has worked. */
   let canCopy = false;
   /** @type {Promise<boolean> | undefined} The synchronisation that has not read anything yet. */
@@ -31,7 +31,7 @@ window.raftbankWork = (() => {
   /** Firefox refuses a channel if cookies are blocked. No other tab can store anything then. */
   function openChannel() {
     try {
-      return new BroadcastChannel("raftbank-work");
+      return new BroadcastChannel(place.name);
     } catch {
       return undefined;
     }
@@ -41,44 +41,6 @@ window.raftbankWork = (() => {
 
   /** @type {(stored: WorkVersion | undefined, version: WorkVersion) => boolean} */
   const holds = (stored, version) => stored?.text === version.text && continues(stored, version);
-
-  function storedTimes() {
-    try {
-      const text = localStorage.getItem(TIMES) ?? "{}";
-      if (text !== parsedTimes.text) parsedTimes = { text, times: { ...JSON.parse(text) } };
-      return parsedTimes.times;
-    } catch {
-      return {};
-    }
-  }
-
-  /** @param {string} key */
-  function readLocal(key) {
-    const text = localStorage.getItem(key);
-    if (text === null) return undefined;
-    const times = storedTimes();
-    return parse({ ...times.histories?.[key], key, text, time: Number(times[key]) || 0 });
-  }
-
-  /**
-   * Returns whether localStorage has taken the version. If not, it is unchanged.
-   * @param {WorkVersion} version
-   */
-  function writeLocal({ key, text, time, writes, seen }) {
-    const before = localStorage.getItem(key);
-    const times = storedTimes();
-    const histories = { ...times.histories, [key]: { writes, seen } };
-    try {
-      // The text goes first, so that an old one never gets a new time.
-      localStorage.setItem(key, text);
-      localStorage.setItem(TIMES, JSON.stringify({ ...times, [key]: time, histories }));
-      return true;
-    } catch {
-      if (before === null) localStorage.removeItem(key);
-      else if (localStorage.getItem(key) !== before) localStorage.setItem(key, before);
-      return false;
-    }
-  }
 
   /** @param {WorkVersion} version */
   function learn(version) {
@@ -95,7 +57,7 @@ window.raftbankWork = (() => {
 
   /** @param {string} key */
   function current(key) {
-    const local = readLocal(key);
+    const local = place.readLocal(key);
     const own = known.get(key);
     // In a tie localStorage counts, because releases up to 0.5.0 change a text and record nothing.
     if (local && own && continues(local, own)) known.set(key, local);
@@ -103,7 +65,7 @@ window.raftbankWork = (() => {
     return known.get(key);
   }
 
-  const learnLocal = () => Object.keys(localStorage).filter((key) => KEYS.test(key)).forEach(current);
+  const learnLocal = () => place.localKeys().forEach(current);
 
   /**
    * Learns the versions in both places, and returns those that IndexedDB lacks.
@@ -119,53 +81,14 @@ window.raftbankWork = (() => {
   /** Brings localStorage up to date, and returns the versions that do not fit. */
   function updateLocal() {
     learnLocal();
-    return [...known.values()].filter((version) => !holds(readLocal(version.key), version) && !writeLocal(version));
-  }
-
-  /**
-   * Begins a transaction. Each has a connection of its own, because a browser may close one at any time.
-   * @param {IDBTransactionMode} mode
-   */
-  async function openCopies(mode) {
-    if (/[#&]view=embed/.test(location.hash)) throw new Error("An embed keeps no copies.");
-    const database = await connect("raftbank-work", "work");
-    try {
-      return database.transaction("work", mode, { durability: "strict" }).objectStore("work");
-    } finally {
-      database.close(); // This waits for the transaction.
-    }
-  }
-
-  /**
-   * Reads all copies. WebKit freezes a page in its back/forward cache with its transaction, which every
-   * later page would wait for. So leaving aborts it: the next synchronisation makes up for that.
-   * @param {IDBObjectStore} copies
-   */
-  function readCopies(copies) {
-    /** @param {PageTransitionEvent} event */
-    const abort = ({ persisted }) => persisted && copies.transaction.abort();
-    addEventListener("pagehide", abort, { once: true });
-    return result(copies.getAll()).finally(() => removeEventListener("pagehide", abort));
-  }
-
-  /**
-   * Brings IndexedDB up to date, and resolves once it is flushed.
-   * @param {IDBObjectStore} copies
-   */
-  async function updateCopies(copies) {
-    for (const version of reconcile(await readCopies(copies))) copies.put(version, version.key);
-    await new Promise((resolve, reject) => {
-      copies.transaction.oncomplete = resolve;
-      copies.transaction.onabort = () => reject(copies.transaction.error);
-      copies.transaction.commit?.();
-    });
+    return [...known.values()].filter((version) => !holds(place.readLocal(version.key), version) && !place.writeLocal(version));
   }
 
   async function updateBoth() {
-    const copies = await inTime(openCopies("readwrite")).finally(() => (waiting = undefined));
-    await inTime(updateCopies(copies));
+    const copies = await inTime(place.openCopies("readwrite")).finally(() => (waiting = undefined));
+    await inTime(place.updateCopies(copies, reconcile));
     // An outdated text may hold something that was deleted.
-    for (const { key } of updateLocal()) localStorage.removeItem(key);
+    for (const { key } of updateLocal()) place.removeLocal(key);
   }
 
   /** @returns {Promise<boolean>} */
@@ -185,15 +108,42 @@ window.raftbankWork = (() => {
     );
   }
 
+  /**
+   * Learns the work at the host's root, once. Its localStorage counts even if IndexedDB fails, and the next
+   * visit then tries again.
+   * @param {WorkPlace} root
+   */
+  async function adopt(root) {
+    if (current(ADOPTED)) return;
+    root.localKeys().flatMap((key) => root.readLocal(key) ?? []).forEach(learn);
+    (await inTime(root.openCopies("readonly").then(root.readCopies))).map(parse).forEach(learn);
+    learn(next(ADOPTED, "yes"));
+  }
+
+  /**
+   * Deletes the root's texts that this folder has adopted and then deleted, unless they have changed there.
+   * @param {WorkPlace} root
+   */
+  async function deleteAdopted(root) {
+    /** @type {(stored: WorkVersion[]) => WorkVersion[]} */
+    const deletionsOf = (stored) => stored.flatMap((old) => {
+      const own = known.get(old.key);
+      return own?.text === "" && continues(own, old) ? [own] : [];
+    });
+    const local = root.localKeys().flatMap((key) => root.readLocal(key) ?? []);
+    for (const deletion of deletionsOf(local)) if (!root.writeLocal(deletion)) root.removeLocal(deletion.key);
+    await inTime(root.updateCopies(await inTime(root.openCopies("readwrite")), (stored) => deletionsOf(stored.map(parse))));
+  }
+
   // The copies are read while the engine is still loading.
-  const early = inTime(openCopies("readonly").then(readCopies));
+  const early = inTime(place.openCopies("readonly").then(place.readCopies));
   early.catch(() => {});
 
   // Follow other tabs, so that a cleared localStorage does not bring back what they have since changed.
   otherTabs?.addEventListener("message", ({ data }) => learn(data));
   addEventListener("storage", ({ key }) => {
     if (key === null) synchronise();
-    else if (key === TIMES) learnLocal();
+    else if (key === place.timesKey) learnLocal();
   });
   addEventListener("pageshow", ({ persisted }) => persisted && synchronise());
 
@@ -202,6 +152,7 @@ window.raftbankWork = (() => {
 
     async recover() {
       try {
+        if (root) await early.then(reconcile).finally(() => adopt(root).catch(() => {}));
         const uncopied = reconcile(await early);
         canCopy = true;
         if (isReadOnly()) return;
@@ -219,7 +170,7 @@ window.raftbankWork = (() => {
       const version = next(key, text, current(key));
       // This runs afterwards. Even if the text is refused, it finds out whether IndexedDB works again.
       synchronise();
-      if (!writeLocal(version)) {
+      if (!place.writeLocal(version)) {
         if (!canCopy) throw new Error("Neither localStorage nor IndexedDB takes the text.");
         otherTabs?.postMessage(version);
         reportIfLost(key);
@@ -229,7 +180,8 @@ window.raftbankWork = (() => {
 
     async reportDeletion(isAccepted) {
       deletionAlert?.remove();
-      if (isAccepted && (await synchronise())) return;
+      const isGoneFromRoot = async () => !root || deleteAdopted(root).then(() => true, () => false);
+      if (isAccepted && (await synchronise()) && (await isGoneFromRoot())) return;
       if (isReadOnly()) {
         deletionAlert = window.raftbankStorageAlert(
           "Nothing was deleted.",

@@ -1,12 +1,16 @@
 //! Tests that answers, scripts, lesson drafts and the lab's logs outlive the loss of localStorage,
-//! and that deleted ones do not.
+//! that deleted ones do not, and that each folder of a host has its own.
 
 use super::change::wait_for_focus;
-use super::homework::{CONTINUE, WRONG, answer_terms};
+use super::homework::{CONTINUE, RIGHT, WRONG, answer_terms};
+use super::hosting::{copy, copy_built_page};
 use super::storage::FILL_STORAGE;
 use e2e::Page;
 
 const OWN_WORDS: &str = "my own words";
+
+/// A word that the stored form of every answer has.
+const AN_ANSWER: &str = "has_challenge";
 
 /// Script that returns once all earlier writes to the copy in IndexedDB are complete.
 pub(crate) const WAIT_FOR_COPY: &str = "return raftbankWork.synchronise()";
@@ -106,7 +110,6 @@ pub(crate) async fn answers_that_a_newer_version_owns_are_not_called_deleted(pag
 }
 
 pub(crate) async fn work_is_saved_and_deleted_while_local_storage_is_full(page: &Page) {
-    const AN_ANSWER: &str = "has_challenge";
     page.region("Cluster").appears().await;
     clear_local_storage(page).await;
     page.run(FILL_STORAGE, vec![]).await;
@@ -132,6 +135,63 @@ pub(crate) async fn a_deletion_that_misses_the_copy_says_so_and_is_completed_lat
     page.alert().shows("may still have a copy").await;
     page.reload().await;
     wait_until_stored(page, OWN_WORDS, false).await;
+}
+
+pub(crate) async fn two_courses_on_one_host_keep_their_own_answers(page: &Page) {
+    let host = host_with_two_courses();
+    let server = e2e::serve(host.path());
+    let courses = [("one", WRONG), ("two", RIGHT)];
+    for (folder, answer) in courses {
+        answer_terms(page, &format!("{}{folder}/", server.address()), answer).await;
+        page.run(WAIT_FOR_COPY, vec![]).await;
+    }
+    page.run("localStorage.clear()", vec![]).await;
+    for (folder, answer) in courses {
+        page.go_afresh(&format!("{}{folder}/#lesson=terms&step=3", server.address())).await;
+        page.sidebar().named(CONTINUE).click().await;
+        page.sidebar().shows(&format!("Your first answer counts: “{answer}”")).await;
+    }
+}
+
+/// Releases up to 0.8.0 kept every folder's work where the root keeps its own.
+pub(crate) async fn a_folder_adopts_the_roots_work_once_and_deletes_it_there_too(page: &Page) {
+    let host = host_with_two_courses();
+    let server = e2e::serve(host.path());
+    let (root, course) = (server.address(), format!("{}one/", server.address()));
+    answer_terms(page, root, WRONG).await;
+    write_lesson(page, OWN_WORDS).await;
+    page.run(WAIT_FOR_COPY, vec![]).await;
+
+    // The first visit has only the copy in IndexedDB to adopt, and the second adopts nothing.
+    page.go(&format!("{root}licences.html")).await;
+    page.run("localStorage.clear()", vec![]).await;
+    page.go(&course).await;
+    page.region("Cluster").appears().await;
+    page.run(WAIT_FOR_COPY, vec![]).await;
+    page.go(root).await;
+    write_lesson(page, "other words").await;
+    page.go(&course).await;
+    open_editor(page).await;
+    assert!(page.text_field("Text of the lesson").value().await.contains(OWN_WORDS));
+
+    page.go_afresh(&course).await;
+    open_hand_in(page).await;
+    page.sidebar().named(CONTINUE).click().await;
+    page.sidebar().shows("in “Terms”").await;
+    wait_until_stored(page, AN_ANSWER, true).await;
+    page.button("Delete these answers").click().await;
+    page.button("Delete them").click().await;
+    wait_until_stored(page, AN_ANSWER, false).await;
+    wait_until_stored(page, "other words", true).await;
+}
+
+/// Returns a folder with the page at its root, in `one` and in `two`.
+fn host_with_two_courses() -> tempfile::TempDir {
+    let host = copy_built_page();
+    for folder in ["one", "two"] {
+        copy(&crate::built_page(), &host.path().join(folder));
+    }
+    host
 }
 
 async fn wait_until_stored(page: &Page, words: &str, is_stored: bool) {
