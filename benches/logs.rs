@@ -2,7 +2,8 @@
 //!
 //! `cargo bench --bench logs` does it with 100,000 lines and with a million of five servers, in our
 //! own format and in both of etcd's. Every line of etcd's is an event, which is its worst case. On
-//! Linux it also prints the peak memory of reading a million lines.
+//! Linux it also prints the peak memory of reading a million lines. With `-- --etcd-json LINES`, it prints
+//! that log instead, to be dropped on the page.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
@@ -148,10 +149,16 @@ mod native {
     }
 
     criterion_group!(benches, examine);
+
+    pub(crate) fn main() {
+        match std::env::args().skip_while(|argument| argument != "--etcd-json").nth(1) {
+            Some(lines) => print!("{}", etcd_json(lines.parse().expect("a number of lines"))),
+            None => benches(),
+        }
+    }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-criterion::criterion_main!(native::benches);
-
-#[cfg(target_arch = "wasm32")]
-fn main() {}
+fn main() {
+    #[cfg(not(target_arch = "wasm32"))]
+    native::main();
+}

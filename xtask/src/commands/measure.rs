@@ -32,7 +32,7 @@ pub(super) fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Resu
     for part in &options.only {
         command.args(["--only", part]);
     }
-    if options.only.is_empty() || options.only.iter().any(|part| part == "search") {
+    if options.only.is_empty() || options.only.iter().any(|part| part == "tasks") {
         let mut cargo = build_env.cargo();
         cargo.args(["build", "--release", "--package", "raftbank", "--bin", "raftbank"]);
         command.arg("--native").arg(programs::executable(&mut cargo, "raftbank")?);

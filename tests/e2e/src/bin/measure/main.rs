@@ -9,10 +9,7 @@
 
 mod banks;
 mod change;
-mod compare;
-mod frame_rate;
 mod frames;
-mod grade;
 mod idle;
 mod kills;
 mod memory;
@@ -21,6 +18,7 @@ mod report;
 mod search;
 mod speed;
 mod steps;
+mod tasks;
 
 use clap::Parser;
 use e2e::{Browser, Driver, Page};
@@ -80,36 +78,45 @@ struct Arguments {
     /// The folder of another build, to compare the times with.
     #[arg(long)]
     peer: Option<PathBuf>,
-    /// The program `raftbank`, to compare the search with.
+    /// The program `raftbank`, which the page's tasks are compared with.
     #[arg(long, default_value = "target/release/raftbank")]
     native: PathBuf,
     /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
-    /// A file with one homework link on each line, to grade instead of the generated class.
-    #[arg(long)]
-    class: Option<PathBuf>,
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "calm", "idle", "search", "compare", "change", "grade", "banks", "kills", "memory"])]
+    /// Number of rounds for each task.
+    #[arg(long, default_value_t = 3)]
+    rounds: usize,
+    /// Measures only this feature's tasks.
+    #[arg(long, value_parser = tasks::feature_names())]
+    feature: Vec<String>,
+    #[arg(long, value_parser = ["tasks", "paint", "steps", "speed", "frames", "calm", "idle", "search", "change", "banks", "kills", "memory"])]
     only: Vec<String>,
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let Arguments { page, hours, peer, native, searches, class, only } = Arguments::parse();
+    let Arguments { page, hours, peer, native, searches, rounds, feature, only } =
+        Arguments::parse();
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let server = serve(&page)?;
     let peer = peer.as_deref().map(serve).transpose()?;
     let mut bench = Bench {
         runtime,
         driver: Driver::start(Browser::Chromium),
-        address: String::new(),
+        address: server.address().to_owned(),
         measurements: Vec::new(),
     };
+
+    let is_chosen = |name: &str| only.is_empty() || only.iter().any(|chosen| chosen == name);
+    if is_chosen("tasks") {
+        tasks::measure(&bench, &native, rounds, &feature);
+    }
 
     // The two pages take turns, so that a change in the machine's speed affects both.
     let mut rows = Vec::new();
     let mut part =
         |name: &str, rounds: usize, peer: Option<&Server>, measure: &dyn Fn(&mut Bench)| {
-            if !only.is_empty() && !only.iter().any(|chosen| chosen == name) {
+            if !is_chosen(name) {
                 return;
             }
             let (mut own_rounds, mut peer_rounds) = (Vec::new(), Vec::new());
@@ -129,15 +136,15 @@ fn main() -> Result<(), Box<dyn Error>> {
     part("frames", 1, peer, &frames::measure);
     part("calm", 5, peer, &idle::measure_calm);
     part("idle", 1, None, &idle::measure_rest);
-    part("search", 1, peer, &|bench| search::measure(bench, &native, searches));
-    part("compare", 1, peer, &compare::measure);
+    part("search", 1, peer, &|bench| search::measure(bench, searches));
     part("change", 1, peer, &change::measure);
-    part("grade", 1, peer, &|bench| grade::measure(bench, class.as_deref()));
     part("banks", 1, peer, &banks::measure);
     part("kills", 1, None, &kills::measure);
     part("memory", 1, None, &|bench| memory::measure(bench, hours));
 
-    println!("\n{}", Row::heading());
+    if !rows.is_empty() {
+        println!("\n{}", Row::heading());
+    }
     for row in rows {
         println!("{row}");
     }
@@ -161,15 +168,21 @@ fn serve(folder: &Path) -> Result<Server, Box<dyn Error>> {
 async fn run_long_script(page: &Page, script: &str, arguments: Vec<Value>) -> Value {
     const TIMEOUT: Duration = Duration::from_secs(600);
     let begin = format!(
-        "window.ended = null; (async () => {{ {script} }})().then((result) => ended = [result])"
+        "window.ended = null; (async () => {{ {script} }})()
+           .then((result) => ended = [result], (error) => ended = String(error))"
     );
     page.run(&begin, arguments).await;
     let start = Instant::now();
     loop {
-        if let Some(result) = page.run("return window.ended", vec![]).await.get(0) {
-            return result.clone();
+        match page.run("return window.ended", vec![]).await {
+            Value::Array(mut result) => return result.remove(0),
+            Value::String(error) => panic!("{error}: {script}"),
+            _ if start.elapsed() > TIMEOUT => {
+                page.report("measure").await;
+                panic!("this took longer than {TIMEOUT:?}: {script}");
+            }
+            _ => {}
         }
-        assert!(start.elapsed() < TIMEOUT, "this took longer than {TIMEOUT:?}: {script}");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
 }
