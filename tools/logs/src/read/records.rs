@@ -227,6 +227,7 @@ impl Records {
         let is_echo = is_fatal && line.time.is_none() && self.streams[stream].has_panicked;
         if is_echo || is_own && matches!(format, None | Some(Format::Prose)) {
             self.output.discard();
+            self.output.limit.take_if(|limit| *limit == Limit::Words);
             if is_fatal && !is_echo {
                 production::crash(line, &mut self.output);
             }

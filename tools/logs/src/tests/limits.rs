@@ -20,6 +20,9 @@ fn a_log_beyond_a_limit_is_not_found_safe() {
     for (text, limit) in [
         (servers(MAX_SERVERS + 1), "25 servers was hit at line 27"),
         ("x".repeat((1 << 20) + 1), "1 MB in a line was hit at line 2"),
+        (format!("{}S2 became leader in T2", "word ".repeat(200)), "free text was hit at line 2"),
+        (format!("S2 became leader, {}in T2", "word ".repeat(200)), "free text"),
+        (format!("S2 T2 log=[{}became leader]", "{1 7} ".repeat(20)), "free text"),
         (repeated(30, peer), "25 servers"),
         (repeated(70, peer), "64 names and IDs"),
         (repeated(1001, pod), "1,000 prefixes"),
@@ -36,6 +39,43 @@ fn a_log_beyond_a_limit_is_not_found_safe() {
 #[test]
 fn a_log_just_within_the_limit_is_found_safe() {
     assert_eq!(analyze(&format!("{LEADS}{}", servers(MAX_SERVERS))).outcome, Outcome::Holds);
+}
+
+#[test]
+fn a_dump_neither_hides_a_violation_nor_makes_one() {
+    let dump = |entry: &str, count| format!("log=[{}]", entry.repeat(count));
+    for padding in [
+        dump("{1 100} ", 2),
+        dump("{1 100} ", 30),
+        dump("{1 100} ", 50_000),
+        dump("{Term:1 Index:1 Command:{Append x false}} ", 500),
+        ".".repeat(500),
+    ] {
+        for (term, outcome) in [(2, Outcome::Broken), (3, Outcome::Holds)] {
+            let win = format!("server 2 became leader in term {term}");
+            for line in [format!("{padding} {win}"), format!("{win} {padding}")] {
+                let analysis = analyze(&format!("server 1 became leader in term 2\n{line}"));
+                assert_eq!(analysis.outcome, outcome, "{line:.100}");
+            }
+        }
+    }
+
+    let in_header = format!("{LEADS}[S2 T2 {}] became leader", "x ".repeat(40));
+    assert_eq!(analyze(&in_header).outcome, Outcome::Broken);
+
+    // Logs may differ, as long as nobody applies them.
+    let outcome = |line: &dyn Fn(usize, String) -> String| {
+        let entries = |server| dump(&format!("{{Index:1 Command:{server}}} "), 40);
+        analyze(&repeated(2, |server| line(server, entries(server)))).outcome
+    };
+    assert_ne!(outcome(&|server, log| format!("S{server} T2 {log} applyCh:0xc0")), Outcome::Broken);
+    assert_eq!(outcome(&|server, log| format!("S{server} T2 applies {log}")), Outcome::Broken);
+}
+
+#[test]
+fn a_long_line_that_can_prove_nothing_hits_no_limit() {
+    let line = format!("S1 T2 has {}", "{1 100} ".repeat(500));
+    assert_eq!(analyze(&format!("{LEADS}{line}")).outcome, Outcome::Holds);
 }
 
 #[test]

@@ -3,14 +3,26 @@
 //!
 //! Free text is a student's debug output. A token's meaning is a `Word`, and `Word::Opaque` is a
 //! quantity that must not be taken for a server, a term or an index.
+//!
+//! A *dump* is a long list in square brackets, such as a server's log. Its terms and commands are
+//! not the speaker's, so it is left out, and what follows it is read as usual.
 
+use super::labels::is_verb;
 use super::vocabulary::{self, CHINESE, IndexKind, Label, Role, TermKind, Word};
 use aho_corasick::{AhoCorasick, Anchored, Input, MatchKind, StartKind};
 use std::sync::LazyLock;
 
-/// Limits on the parsed part of a line. Anything beyond them is assumed to be a state dump.
-const MAX_BYTES: usize = 400;
-const MAX_TOKENS: usize = 64;
+/// The most tokens of a line that are interpreted. The rules take quadratic time in their number.
+const MAX_TOKENS: usize = 128;
+
+/// The most tokens in a list that is no dump.
+const MAX_LIST_TOKENS: usize = 32;
+
+/// The most `-` and `=` in an arrow. With no limit, a long rule would be scanned from each of them.
+const MAX_SHAFT_BYTES: usize = 16;
+
+/// The most bytes in an address, or in the part of a date by which it is recognised.
+const MAX_CHAIN_BYTES: usize = 64;
 
 const MAX_WORD_BYTES: usize = 32;
 
@@ -39,6 +51,16 @@ impl Token<'_> {
     pub(super) fn is_one_of(&self, spellings: &[&str]) -> bool {
         spellings.iter().any(|spelling| self.text.eq_ignore_ascii_case(spelling))
     }
+
+    /// Whether a line with this token may report a win, a vote or an applied command. Only those
+    /// can prove a violation.
+    fn may_be_evidence(&self) -> bool {
+        use Word::{Apply, Elected, Election, Grant, Vote, Win};
+        matches!(
+            self.word,
+            Word::Role(Role::Leader) | Elected | Election | Win | Vote | Grant | Apply
+        )
+    }
 }
 
 /// The whitespace and punctuation between a token and the previous one.
@@ -64,11 +86,17 @@ impl Gap {
     }
 }
 
-/// Splits the start of a line into tokens.
-pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
-    let line = &line[..line.floor_char_boundary(MAX_BYTES)];
-    let mut lexer = Lexer { line, at: 0, gap: Gap::default(), tokens: Vec::with_capacity(24) };
-    while lexer.at < line.len() && lexer.tokens.len() < MAX_TOKENS {
+/// The tokens of a line.
+pub(super) struct Lexed<'a> {
+    pub tokens: Vec<Token<'a>>,
+    /// Whether tokens were left out that may hide a violation.
+    pub is_cut: bool,
+}
+
+/// Splits a line into at most [`MAX_TOKENS`] tokens.
+pub(super) fn tokens(line: &str) -> Lexed<'_> {
+    let mut lexer = Lexer { line, tokens: Vec::with_capacity(24), ..Lexer::default() };
+    while lexer.at < line.len() {
         let begins_word = lexer.at == 0 || b" \t[(".contains(&line.as_bytes()[lexer.at - 1]);
         if begins_word && let Some(length) = path_length(lexer.rest()) {
             lexer.at += length;
@@ -82,14 +110,21 @@ pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
             symbol => lexer.symbol(symbol),
         }
     }
-    lexer.tokens
+    let Lexer { mut tokens, mut is_cut, .. } = lexer;
+    is_cut |= tokens.len() > MAX_TOKENS && tokens.iter().any(Token::may_be_evidence);
+    tokens.truncate(MAX_TOKENS);
+    Lexed { tokens, is_cut }
 }
 
+#[derive(Default)]
 struct Lexer<'a> {
     line: &'a str,
     at: usize,
     gap: Gap,
     tokens: Vec<Token<'a>>,
+    /// The position of the first token of each list that is still open.
+    lists: Vec<usize>,
+    is_cut: bool,
 }
 
 impl<'a> Lexer<'a> {
@@ -111,8 +146,9 @@ impl<'a> Lexer<'a> {
     fn number(&mut self) {
         let rest = self.rest();
         let digits = count_digits(rest);
+        let near = &rest[..rest.floor_char_boundary(MAX_CHAIN_BYTES)];
         let chain =
-            &rest[..count_while(rest, |byte| byte.is_ascii_digit() || b".:/-".contains(&byte))];
+            &near[..count_while(near, |byte| byte.is_ascii_digit() || b".:/-".contains(&byte))];
         let chain = chain.trim_end_matches(|character: char| !character.is_ascii_digit());
         let count = |symbol| chain.bytes().filter(|byte| *byte == symbol).count();
         let is_glued = self.gap.is_empty() && !self.tokens.is_empty();
@@ -225,7 +261,9 @@ impl<'a> Lexer<'a> {
     /// `'m` of `I'm` and `?` become tokens.
     fn symbol(&mut self, symbol: u8) {
         let rest = self.rest();
-        let shaft = |text: &str| count_while(text, |byte| byte == b'-' || byte == b'=');
+        let shaft = |text: &str| {
+            text.bytes().take(MAX_SHAFT_BYTES).take_while(|byte| b"-=".contains(byte)).count()
+        };
         let next = rest.as_bytes().get(1).copied().unwrap_or(b' ');
         match symbol {
             b'-' | b'=' if rest[shaft(rest)..].starts_with('>') => {
@@ -240,13 +278,38 @@ impl<'a> Lexer<'a> {
             b'?' => return self.push(&[Word::Modal], 1),
             b',' | b';' | b'|' | b'!' => self.gap.has_break = true,
             b'.' => self.gap.has_break |= !next.is_ascii_alphabetic(),
-            b'[' | b'(' | b'{' | b'<' => self.gap.has_opening = true,
-            b']' | b')' | b'}' | b'>' => self.gap.has_closing = true,
+            b'[' => self.open_list(),
+            b']' => self.close_list(),
+            b'(' | b'{' | b'<' => self.gap.has_opening = true,
+            b')' | b'}' | b'>' => self.gap.has_closing = true,
             b':' | b'=' => self.gap.has_assignment = true,
             b'-' | b'_' | b'#' | b'"' => {}
             _ => self.gap.has_space = true,
         }
         self.at += 1;
+    }
+
+    fn open_list(&mut self) {
+        self.gap.has_opening = true;
+        self.lists.push(self.tokens.len());
+    }
+
+    /// Ends a list, and shortens it if it is a dump.
+    fn close_list(&mut self) {
+        self.gap.has_closing = true;
+        let is_dump = |start: &usize| self.tokens.len().saturating_sub(*start) > MAX_LIST_TOKENS;
+        let Some(start) = self.lists.pop().filter(is_dump) else { return };
+        self.is_cut |= self.tokens[start..].iter().any(Token::may_be_evidence);
+
+        // The start of the list may be part of the statement: the speaker in `[S1 T2 …] wins`, or
+        // the entry in `applies [{index: 4, …}, …]`.
+        let before = || self.tokens[..start].iter().take(MAX_TOKENS).map(|token| token.word);
+        if !before().any(is_verb) || before().any(|word| word == Word::Apply) {
+            self.tokens.truncate(start + MAX_LIST_TOKENS / 2);
+        } else {
+            self.tokens.truncate(start + 1);
+            self.tokens[start].word = Word::Opaque;
+        }
     }
 
     /// Whether a hyphen here follows a noun: in `raft-1` it is a separator, but in `S-1` a minus

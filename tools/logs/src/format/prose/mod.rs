@@ -81,8 +81,13 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> bool {
         return false;
     }
 
+    let lexed = lexer::tokens(header.text);
+    if lexed.is_cut {
+        out.cut_short();
+    }
+
     // Go on only if the line may be about Raft, and its speaker is not in doubt.
-    let mut sentence = Sentence::parse(header.text, header.topic);
+    let mut sentence = Sentence::parse(header.text, &lexed.tokens, header.topic);
     if let Some(term) = header.term {
         sentence.prepend_term(term);
     }

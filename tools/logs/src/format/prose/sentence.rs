@@ -5,7 +5,7 @@
 //! a token's `gap` is the punctuation before it.
 
 use super::labels::{self, BARE_SERVERS, is_verb};
-use super::lexer::{self, Gap, Token};
+use super::lexer::{Gap, Token};
 use super::vocabulary::{IndexKind, Label, TermKind, Word};
 use std::ops::Range;
 
@@ -29,8 +29,8 @@ pub(super) struct Sentence<'a> {
 }
 
 impl<'a> Sentence<'a> {
-    pub(super) fn parse(text: &'a str, topic: Option<&'a str>) -> Self {
-        let tokens = labels::bind(text, &lexer::tokens(text));
+    pub(super) fn parse(text: &'a str, tokens: &[Token<'a>], topic: Option<&'a str>) -> Self {
+        let tokens = labels::bind(text, tokens);
         let header_end =
             tokens.iter().position(|token| is_verb(token.word)).unwrap_or(tokens.len());
         let mut sentence =

@@ -264,8 +264,9 @@ fn logs_with_a_benign_explanation_give_no_findings() {
 }
 
 #[test]
-fn only_the_start_of_a_long_line_is_read() {
-    for filler in ["S1 ", "a/", "(", "->", "票", "LOG1", "A", "7"] {
+fn a_long_line_is_read_in_linear_time() {
+    for filler in ["S1 ", "a/", "(", "->", "票", "LOG1", "A", "7", "-", "1::", "[1", "[1]", "T7 "]
+    {
         let line = format!("S2 T7 became leader, log: {}", filler.repeat(1_000_000 / filler.len()));
         assert!(summary(&read(&line)).starts_with("S2 Lead 7"), "{filler}");
     }
