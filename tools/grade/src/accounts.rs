@@ -23,7 +23,9 @@ pub(crate) fn fill(rows: &mut [MergedRow]) {
         }
     }
     let of_students = downloads_of_students(&accounts);
-    let with_namesakes = accounts.iter().filter(|(folder, rows)| has_namesakes(rows, **folder));
+    let in_class = Copies::of(rows.iter().flat_map(|merged| merged.links.iter().copied()));
+    let with_namesakes =
+        accounts.iter().filter(|(folder, rows)| has_namesakes(rows, **folder, &in_class));
     let with_namesakes: BTreeSet<&Folder> = with_namesakes.map(|(folder, _)| folder).collect();
     let copies =
         Copies::of(accounts.values().flatten().flat_map(|merged| merged.links.iter().copied()));
@@ -63,10 +65,12 @@ fn is_owners(row: &Row, folder: Folder) -> bool {
 }
 
 /// Whether the rows with the owner's name may be two students', of whom either may be the owner.
-fn has_namesakes(in_account: &[&MergedRow], folder: Folder) -> bool {
-    let rows = in_account.iter().map(|merged| &merged.row);
-    let rows: Vec<&Row> = rows.filter(|row| is_owners(row, folder)).collect();
-    !are_equal(rows.iter().map(|row| evidence::identifiers(row))) || !evidence::answers_agree(&rows)
+fn has_namesakes<'a>(in_account: &[&MergedRow<'a>], folder: Folder, copies: &Copies<'a>) -> bool {
+    let owners = || in_account.iter().filter(|merged| is_owners(&merged.row, folder));
+    let rows: Vec<&Row> = owners().map(|merged| &merged.row).collect();
+    let links = owners().flat_map(|merged| merged.links.iter().copied());
+    !are_equal(rows.iter().map(|row| evidence::identifiers(row)))
+        || !copies.are_senders_own(&rows, links)
 }
 
 /// Returns the paths of the downloads whose accounts are students, and not groups: most of those

@@ -2,10 +2,12 @@
 //!
 //! No heading is read, so a form may be in any language.
 
+use crate::Row;
 use crate::folders::SEPARATORS;
+use crate::row::LessonId;
 use crate::work::Link;
-use crate::{Row, names};
-use std::collections::BTreeMap;
+use raftbank_scenario::FirstAnswer;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A shorter number is more likely a score or a section than a student's.
 const STUDENT_DIGITS_MIN: usize = 4;
@@ -30,17 +32,25 @@ impl<'a> Copies<'a> {
 
     /// Whether the links of these rows, which one student has sent under one name, are all theirs.
     ///
-    /// A student may have answered again in another browser. But a link with other answers may be
-    /// a namesake's if its name is spelt differently, or if somebody else has sent it too.
+    /// The sender's word is enough for links that have no answer in common, such as those of two
+    /// browsers. But a link may be a namesake's if it answers a question differently, or if
+    /// somebody else has sent it too.
     pub(crate) fn are_senders_own(
         &self,
         rows: &[&Row],
         links: impl IntoIterator<Item = &'a Link>,
     ) -> bool {
-        let named = rows.iter().filter(|row| !row.name.is_empty());
-        answers_agree(rows)
-            || (are_equal(named.map(|row| names::key(&row.name))) && self.are_only(links))
+        answers_agree(rows) && (self.are_only(links) || share_answers(rows))
     }
+}
+
+/// An answer to one question, with the second at which it was given.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct DatedAnswer {
+    unix_seconds: u64,
+    lesson: LessonId,
+    question: usize,
+    chosen: Option<usize>,
 }
 
 /// Returns a row's sender or the cells of its form, in lower case. Blank cells and times are left
@@ -79,14 +89,39 @@ pub(crate) fn may_be_personal(word: &str) -> bool {
 
 /// Whether no question has two different first answers in these rows. A student's later link
 /// repeats the earlier answers with their times, and a namesake's link does not.
-pub(crate) fn answers_agree(rows: &[&Row]) -> bool {
+fn answers_agree(rows: &[&Row]) -> bool {
     let mut known = BTreeMap::new();
     rows.iter().flat_map(|row| row.lessons()).all(|lesson| {
-        let mut answers = lesson.answers.iter().enumerate().filter(|(_, answer)| answer.is_some());
+        // An old link does not tell a skipped question from one that was not reached.
+        let gaps = [None, Some(FirstAnswer::undated(None))];
+        let mut answers =
+            lesson.answers.iter().enumerate().filter(|(_, answer)| !gaps.contains(answer));
         answers.all(|(question, answer)| {
             *known.entry((lesson.id(), question)).or_insert(answer) == answer
         })
     })
+}
+
+/// Whether the graded rows are proved to come from one workbook: they have the same work, or one of
+/// them shares a dated answer with each of the others.
+fn share_answers(rows: &[&Row]) -> bool {
+    let graded = Vec::from_iter(rows.iter().filter(|row| !row.lessons().is_empty()));
+    let answers = Vec::from_iter(graded.iter().map(|row| BTreeSet::from_iter(dated_answers(row))));
+    // A workbook only grows, so its latest link has the most answers.
+    let latest = answers.iter().max_by_key(|answers| answers.len());
+    are_equal(graded.iter().map(|row| row.lessons()))
+        || latest.is_some_and(|latest| answers.iter().all(|other| !other.is_disjoint(latest)))
+}
+
+pub(crate) fn dated_answers(row: &Row) -> Vec<DatedAnswer> {
+    let of_lessons = row.lessons().iter().flat_map(|lesson| {
+        lesson.answers.iter().enumerate().filter_map(|(question, answer)| {
+            let FirstAnswer { chosen, unix_seconds } = (*answer)?;
+            Some(DatedAnswer { unix_seconds, lesson: lesson.id(), question, chosen })
+        })
+    });
+    // The links of early releases have no times.
+    of_lessons.filter(|answer| answer.unix_seconds > 0).collect()
 }
 
 /// Whether all of these are equal, which they are if there are none.

@@ -2,11 +2,11 @@
 //! one name, and reworded lessons.
 
 use crate::Row;
+use crate::evidence::{DatedAnswer, dated_answers};
 use crate::merge::{self, MergedRow};
-use crate::row::{LessonId, Totals};
+use crate::row::Totals;
 use crate::students::{self, Namesakes};
 use crate::work::Link;
-use raftbank_scenario::FirstAnswer;
 use raftbank_text::{count, list};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -149,26 +149,6 @@ fn same_answers(rows: &[MergedRow], names: &[Namesakes]) -> Vec<Option<String>> 
         Some(format!("{most} with the same times as {others}: they may have shared a browser"))
     });
     notes.collect()
-}
-
-/// An answer to one question, with the second at which it was given.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct DatedAnswer {
-    unix_seconds: u64,
-    lesson: LessonId,
-    question: usize,
-    chosen: Option<usize>,
-}
-
-fn dated_answers(row: &Row) -> Vec<DatedAnswer> {
-    let of_lessons = row.lessons().iter().flat_map(|lesson| {
-        lesson.answers.iter().enumerate().filter_map(|(question, answer)| {
-            let FirstAnswer { chosen, unix_seconds } = (*answer)?;
-            Some(DatedAnswer { unix_seconds, lesson: lesson.id(), question, chosen })
-        })
-    });
-    // The links of early releases have no times.
-    of_lessons.filter(|answer| answer.unix_seconds > 0).collect()
 }
 
 fn sources(mut positions: impl Iterator<Item = usize>, rows: &[MergedRow]) -> String {

@@ -2,7 +2,8 @@
 //!
 //! Two rows for one student cost a teacher a minute, and one mark for two students is wrong. So a
 //! name is never enough: rows that differ in an account, an address or a number stay apart. Rows
-//! with one name that do not differ so are joined in two cases, which [`Origin`] lists.
+//! with one name that do not differ so are joined if they have one [`Origin`], unless
+//! [one may be forwarded](Copies::are_senders_own).
 
 use crate::evidence::{self, Copies};
 use crate::link_row::Student;
@@ -19,10 +20,9 @@ pub(crate) struct Namesakes {
 /// The facts that rows with one name must share to be joined.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Origin<'a> {
-    /// An account, an address or a number that is one student's. Such rows are joined unless
-    /// [one may be forwarded](Copies::are_senders_own).
+    /// An account, an address or a number that is one student's.
     Personal { account: Option<&'a str>, identifiers: Vec<String> },
-    /// Everything that is known of a row without one. Such rows are joined if their answers agree.
+    /// Everything that is known of a row without one.
     Unknown {
         spelling: String,
         account: Option<&'a str>,
@@ -43,15 +43,11 @@ pub(crate) fn of(rows: &[MergedRow]) -> Vec<Namesakes> {
             origins.entry(Origin::of(&rows[position], &shared)).or_default().push(position);
         }
         let mut students = Vec::new();
-        for (origin, positions) in origins {
+        for positions in origins.into_values() {
             let merged = || positions.iter().map(|position| &rows[*position]);
             let own_rows = Vec::from_iter(merged().map(|merged| &merged.row));
             let links = merged().flat_map(|merged| merged.links.iter().copied());
-            let is_one_student = match origin {
-                Origin::Personal { .. } => copies.are_senders_own(&own_rows, links),
-                Origin::Unknown { .. } => evidence::answers_agree(&own_rows),
-            };
-            if is_one_student {
+            if copies.are_senders_own(&own_rows, links) {
                 students.push(positions);
             } else {
                 students.extend(positions.into_iter().map(|position| vec![position]));

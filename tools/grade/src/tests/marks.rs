@@ -88,13 +88,10 @@ impl Student {
         }
     }
 
-    /// Returns the classmate's link that the student sends. A namesake's passes for the student's
-    /// own unless both have answered one question.
+    /// Returns the classmate's link that the student sends.
     fn forwarded(&self, class: &[Self]) -> Option<String> {
         let other = self.forwards?.get(class);
-        let is_namesake = crate::names::loose_key(other.name) == crate::names::loose_key(self.name);
-        let may_pass = [self, other].iter().any(|student| student.hand_ins == HandIns::Once(1));
-        other.links().pop().filter(|_| other.number != self.number && !(is_namesake && may_pass))
+        other.links().pop().filter(|_| other.number != self.number)
     }
 
     fn has_answers_in(&self, row: &Row) -> bool {
@@ -173,15 +170,14 @@ fn check(class: &[Student], evidence: Evidence, files: &Files) {
             }
         }
 
-        // A student who answered twice has a row for each answer, unless both links are certain.
-        let is_certain = matches!(evidence, Evidence::Sender | Evidence::Account) && !is_forwarding;
-        if student.hand_ins == HandIns::Retried && !is_certain {
+        // A student who answered twice cannot be told from two namesakes.
+        if student.hand_ins == HandIns::Retried {
             let is_apart = own.len() > 1 && own.iter().all(|row| !row.notes.is_empty());
-            assert!(is_apart || marks.contains(&student.earned()), "{number}: {csv}");
+            assert!(is_apart, "{number}: {csv}");
         } else {
             assert!(marks.contains(&student.earned()), "{number} lacks their marks: {csv}");
         }
-        if evidence == Evidence::Account && !is_forwarding {
+        if evidence == Evidence::Account && !is_forwarding && student.hand_ins != HandIns::Retried {
             assert!(matches!(own[..], [row] if row.account.is_some()), "{number}: {csv}");
         }
     }
