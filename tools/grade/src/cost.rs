@@ -9,9 +9,16 @@ use raftbank_bank::server::{Fact, Server};
 use raftbank_sim::sim::{Action, Simulation};
 use raftbank_sim::trace::{EventId, EventKind};
 
-/// The most that playing one lesson, or replaying one solution, may cost: a few seconds. Doing
-/// nothing for the course's longest time limit costs a fiftieth of it.
-pub(crate) const JOB_MAX: u64 = 1_000_000;
+/// The most that playing one lesson, or replaying one solution, may cost. That covers the two
+/// million steps that the page plays, even with signatures and under load.
+pub(crate) const JOB_MAX: u64 = 40_000_000;
+
+/// Mining may take one part in this many of a job's limit, which is enough for a loaded bank at
+/// the default difficulty. The page's limit on steps would let it go on for minutes.
+const MINING_PARTS: u64 = 2;
+
+/// The cost of a lesson's Compare or race.
+pub(crate) const UNSLICED: u64 = 250_000;
 
 /// The number of bytes that are unpacked and parsed in the time of a step.
 pub(crate) const BYTES_PER_STEP: u64 = 64;
@@ -24,7 +31,8 @@ const MINING_SLICE: u64 = 2048;
 /// The most hashes that a lying server computes to forge a block.
 const FORGERY_HASHES_MAX: u64 = 1 << 18;
 
-/// The cost of making or verifying a signature.
+/// The cost of making or verifying a signature. Signatures are cached, so only a new statement
+/// costs this, and a heartbeat does not.
 const SIGNATURE: u64 = 25;
 
 /// The cost of a `why` statement, which may search the whole trace.
@@ -37,6 +45,8 @@ pub(crate) const NEW_WORLD: u64 = 200;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Meter {
     total: u64,
+    /// The part of the total that is due to hashing.
+    hashing: u64,
     last_event: EventId,
     /// The sum of the times at which the mining servers finish their slices. A new slice changes it.
     mining: u64,
@@ -55,6 +65,11 @@ impl Meter {
 
     pub(crate) fn total(&self) -> u64 {
         self.total
+    }
+
+    /// Whether the run is to be given up, if a job may cost this much.
+    pub(crate) fn exceeds(&self, cost_max: u64) -> bool {
+        self.total > cost_max || self.hashing > cost_max / MINING_PARTS
     }
 
     /// Adds the cost of the step that was just made, and takes it from `steps`.
@@ -81,7 +96,7 @@ impl Meter {
         let mining =
             jobs.map(|job| job.next_wake()).fold(0, |sum, Time(end)| end.wrapping_add(sum));
         if std::mem::replace(&mut self.mining, mining) != mining && mining != 0 {
-            cost += hashes_per_block.min(MINING_SLICE) / HASHES_PER_STEP;
+            cost += self.hash(hashes_per_block.min(MINING_SLICE));
         }
 
         let mut has_sent = false;
@@ -89,14 +104,15 @@ impl Meter {
             cost += match &event.kind {
                 EventKind::Sent(_) => {
                     has_sent = true;
-                    signature
+                    0
                 }
+                EventKind::Server(_, Fact::EnteredTerm(_)) => 2 * signature,
                 EventKind::Acted(action) => {
                     self.has_liar |= matches!(**action, Action::Lie { .. });
                     4
                 }
                 EventKind::Server(_, Fact::Appended(block)) => {
-                    (1 + block.receipts().count() as u64) * (4 + signature)
+                    (1 + block.receipts().count() as u64) * 4 + signature
                 }
                 // A server reads its whole disk when it starts, whether or not that succeeds.
                 EventKind::Server(server, Fact::Recovered { .. })
@@ -111,8 +127,15 @@ impl Meter {
 
         // A liar may mine a whole block whenever it sends.
         if self.has_liar && has_sent {
-            cost += hashes_per_block.min(FORGERY_HASHES_MAX) / HASHES_PER_STEP;
+            cost += self.hash(hashes_per_block.min(FORGERY_HASHES_MAX));
         }
+        cost
+    }
+
+    /// Counts these hashes, and returns their cost.
+    fn hash(&mut self, hashes: u64) -> u64 {
+        let cost = hashes / HASHES_PER_STEP;
+        self.hashing += cost;
         cost
     }
 }

@@ -123,7 +123,7 @@ impl Playing {
         let steps = if is_unsliced { STEPS_MAX_UNSLICED } else { STEPS_MAX };
         let is_why = |(_, statement): &(usize, &Statement)| matches!(statement, Statement::Why(_));
         let whys = scenario.statements().filter(is_why).count() as u64;
-        let unpaid = whys * cost::WHY + if is_unsliced { cost_max / 4 } else { 0 };
+        let unpaid = whys * cost::WHY + if is_unsliced { cost::UNSLICED } else { 0 };
         let meter = Meter::starting_at(unpaid);
         Ok(Self {
             code: Some(link::write_text(text)),
@@ -166,7 +166,7 @@ impl Playing {
                     return Some(Finished { result: result.clone(), cost: self.meter.total() });
                 }
                 _ if *steps == 0 => return None,
-                _ if self.meter.total() > self.cost_max => Err(GradeError::CostlyLesson),
+                _ if self.meter.exceeds(self.cost_max) => Err(GradeError::CostlyLesson),
                 Stage::Lesson(preparation) => {
                     let has_ended = preparation.advance(1);
                     self.meter.charge(preparation.simulation(), steps);
@@ -243,7 +243,7 @@ impl Solving {
             let decided = grading.advance_once();
             meter.charge(Some(grading.simulation()), steps);
             let result = match decided {
-                Ok(None) if meter.total() <= cost_max => continue,
+                Ok(None) if !meter.exceeds(cost_max) => continue,
                 Ok(None) => Err(GradeError::CostlySolution),
                 Ok(Some(result)) => Ok(result.map_or_else(Verdict::NotSolved, Verdict::Solved)),
                 Err(why) => Err(why.into()),

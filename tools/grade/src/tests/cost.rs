@@ -44,10 +44,14 @@ fn a_costly_link_ends_with_its_reason_after_the_rows_behind_it() {
         (lesson(mining, "nudge S1\nrun 600s"), "playing its lesson takes too much"),
         (lesson("on=signatures leader=S1", "load 50/s\nrun 600s"), "playing its lesson takes too"),
         (lesson("difficulty=16", "seek seed 1-999 where Bob 1 within 1s"), "playing its lesson"),
-        (lesson("servers=3", &"why no leader\n".repeat(100)), "playing its lesson takes too"),
+        (lesson("servers=3", &"why no leader\n".repeat(400)), "playing its lesson takes too"),
         (at_once("two_cables", &["load 50/s"; 5000]), "replaying its solution takes too much"),
     ] {
         let mut class = class_of(&[homework_link("Eve", vec![work]), single_link("Ada", "terms")]);
+        if why.starts_with("playing") {
+            // Mining gets half of the limit, which has to last for a few turns too.
+            class.limit_cost(4 * COST_MAX);
+        }
         while class.progress().0 == 0 {
             class.supply_built_in();
             class.advance(100);
@@ -62,8 +66,21 @@ fn a_costly_link_ends_with_its_reason_after_the_rows_behind_it() {
 fn lessons_that_are_computed_in_one_piece_count_towards_the_total() {
     let shown = |seed| of_text(&format!("# A.\ncluster seed={seed}\nstep \"A.\"\nshow compare"));
     let mut class = class_of(&[homework_link("Eve", (0..10).map(shown).collect())]);
+    class.limit_cost(4 * crate::cost::UNSLICED);
     finish(&mut class, u64::MAX);
     assert_eq!(class.csv().matches("used up the work").count(), 2, "{}", class.csv());
+}
+
+#[test]
+fn long_signed_lessons_that_the_page_plays_are_graded() {
+    let signed = |seed, seconds| {
+        of_text(&format!(
+            "# A.\ntitle \"L{seed}\"\ncluster seed={seed} on=signatures leader=S1\nstep \"Wait.\"\nrun {seconds}s"
+        ))
+    };
+    let lessons = (1..=10).map(|seed| signed(seed, 60)).chain([signed(11, 300)]);
+    let class = graded(&homework_link("Ada", lessons.collect()));
+    assert!(class.rows()[0].is_fully_read(), "{:?}", summaries(&class));
 }
 
 #[test]
