@@ -6,17 +6,18 @@
 //!
 //! # Caveats
 //!
-//! A client remembers only its latest requests, and a snapshot does not list its payments. Older
+//! The checkers keep only the latest blocks, and a snapshot does not list its payments. Older
 //! payments are assumed to be intact, so the result never overstates a loss. The checkers forget
-//! nothing, but give no sum: see [`violation_about_money`].
+//! no violation, but give no sum: see [`violation_about_money`].
 
 use super::chain::{differ, paid};
 use super::logs::Logs;
 use super::{BankChain, Needs, leader, running};
-use raftbank_bank::bank::{Operation, RequestId, Verdict};
-use raftbank_bank::base::{AccountId, Index};
+use raftbank_bank::bank::{Operation, RequestId, Transaction, Verdict};
+use raftbank_bank::base::{AccountId, Index, Set};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{RequestState, Status};
+use raftbank_bank::server::Server;
 use raftbank_sim::check::{Property, Violation};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::view::Log;
@@ -78,23 +79,22 @@ impl Losses {
 impl Loss {
     /// Lists the bank's losses, those of earlier blocks first.
     pub(crate) fn all(simulation: &Simulation) -> Vec<Self> {
-        let audit = Audit::of(simulation);
+        let audit = Audit::of(simulation, |_| true);
         let requests = simulation.world().clients().flat_map(|client| client.requests());
         let mut payments: Vec<Payment> = requests.filter_map(Payment::of).collect();
 
         // A client that still waits will ask again, so what it remembers goes before any block.
-        for payment in audit.payments_on_other_chains() {
-            if payments.iter().all(|known| known.id != payment.id) {
-                payments.push(payment);
-            }
-        }
+        let mut known: Set<RequestId> = payments.iter().map(|payment| payment.id).collect();
+        let committed =
+            audit.payments_on_other_chains().iter().copied().chain(audit.payments_at_risk());
+        payments.extend(committed.filter(|payment| known.insert(payment.id)));
         payments.sort_by_key(Payment::index);
         payments.into_iter().filter_map(|payment| audit.loss(payment)).collect()
     }
 
     /// Returns the loss of one request that its client remembers.
     pub(crate) fn of(simulation: &Simulation, state: &RequestState) -> Option<Self> {
-        Audit::of(simulation).loss(Payment::of(state)?)
+        Audit::of(simulation, |id| id == state.request.id).loss(Payment::of(state)?)
     }
 
     pub(crate) fn amount(&self) -> u64 {
@@ -124,19 +124,34 @@ struct Audit<'a> {
     chain: BankChain<'a>,
     /// While no invariant is violated, the chain moves what is due, and need not be searched.
     is_broken: bool,
+    /// The payments in the chain of a broken bank, sorted by their requests.
+    paid: Vec<&'a Transaction>,
     logs: OnceCell<Logs<'a>>,
+    on_other_chains: OnceCell<Vec<Payment>>,
 }
 
 impl<'a> Audit<'a> {
-    fn of(simulation: &'a Simulation) -> Self {
+    /// Gathers the evidence about the requests that will be asked about.
+    fn of(simulation: &'a Simulation, is_wanted: impl Fn(RequestId) -> bool) -> Self {
         let (chain, is_broken) = (BankChain::of(simulation), !simulation.checkers().is_clean());
-        Self { simulation, chain, is_broken, logs: OnceCell::new() }
+        let blocks = is_broken.then(|| chain.blocks()).into_iter().flatten();
+        let mut paid = Vec::from_iter(blocks.flat_map(paid).filter(|paid| is_wanted(paid.id)));
+        paid.sort_by_key(|paid| paid.id);
+        Self {
+            simulation,
+            chain,
+            is_broken,
+            paid,
+            logs: OnceCell::new(),
+            on_other_chains: OnceCell::new(),
+        }
     }
 
     fn loss(&self, payment: Payment) -> Option<Loss> {
         let loss = |kind| Some(Loss { payment, kind });
         let moved = self.is_broken.then(|| {
-            self.chain.blocks().map(|block| payment.moved_in(block)).fold(0, u64::saturating_add)
+            let from = &self.paid[self.paid.partition_point(|paid| paid.id < payment.id)..];
+            payment.moved_by(from.iter().copied().take_while(|paid| paid.id == payment.id))
         });
         if let Some(moved) = moved.filter(|moved| *moved > payment.due()) {
             return loss(LossKind::Moved(moved));
@@ -165,7 +180,7 @@ impl<'a> Audit<'a> {
     /// Whether a log holds a payment unchanged, or a snapshot that covers it.
     fn has_copy(&self, payment: Payment, index: Index) -> bool {
         let world = self.simulation.world();
-        let has_it = |block: &Block| payment.moved_in(block) >= payment.amount;
+        let has_it = |block: &Block| payment.moved_by(paid(block)) >= payment.amount;
         let is_in_memory = running(world)
             .any(|server| index <= server.base() || server.block_at(index).is_some_and(has_it));
 
@@ -177,8 +192,25 @@ impl<'a> Audit<'a> {
         }
     }
 
+    /// Lists the payments that the checkers have seen committed, and that may be lost.
+    ///
+    /// While no invariant is violated, a running server holds all that it has applied. So a working
+    /// bank has next to none to look at, however long its chain is.
+    fn payments_at_risk(&self) -> impl Iterator<Item = Payment> {
+        let observed = self.chain.observed();
+        let held = running(self.simulation.world()).map(Server::applied).max();
+        let safe = held.filter(|_| !self.is_broken).unwrap_or_default().max(observed.base());
+        let blocks =
+            (safe.0..observed.height().0).filter_map(|before| observed.block(Index(before + 1)));
+        blocks.flat_map(Payment::committed_in)
+    }
+
     /// Lists the payments in blocks that were committed, and are not the bank's.
-    fn payments_on_other_chains(&self) -> Vec<Payment> {
+    fn payments_on_other_chains(&self) -> &[Payment] {
+        self.on_other_chains.get_or_init(|| self.search_other_chains())
+    }
+
+    fn search_other_chains(&self) -> Vec<Payment> {
         if !self.is_broken {
             return Vec::new();
         }
@@ -193,16 +225,7 @@ impl<'a> Audit<'a> {
         // Once a chain has left the bank's, none of its later blocks can be the bank's either.
         let is_shared = |block: &&Block| !differ(Some(block), self.chain.block(block.height()));
         let others = held.chain([seen]).flat_map(|blocks| blocks.into_iter().skip_while(is_shared));
-        let payments = others.flat_map(|block| {
-            let expected = Expected::Committed(block.height());
-            paid(block).map(move |paid| Payment {
-                id: paid.id,
-                to: paid.to,
-                amount: paid.amount,
-                expected,
-            })
-        });
-        payments.collect()
+        others.flat_map(Payment::committed_in).collect()
     }
 }
 
@@ -215,6 +238,16 @@ impl Payment {
             _ => Expected::AtMostOnce,
         };
         Some(Self { id: state.request.id, to, amount, expected })
+    }
+
+    fn committed_in(block: &Block) -> impl Iterator<Item = Self> {
+        let expected = Expected::Committed(block.height());
+        paid(block).map(move |paid| Self {
+            id: paid.id,
+            to: paid.to,
+            amount: paid.amount,
+            expected,
+        })
     }
 
     /// Returns the index of the block that must have it.
@@ -230,9 +263,9 @@ impl Payment {
         if self.expected == Expected::Refused { 0 } else { self.amount }
     }
 
-    fn moved_in(&self, block: &Block) -> u64 {
+    fn moved_by<'a>(&self, paid: impl Iterator<Item = &'a Transaction>) -> u64 {
         // If it is not known to be paid, another amount means another request with its number.
-        let amounts = paid(block)
+        let amounts = paid
             .filter(|paid| paid.id == self.id && paid.to == self.to)
             .map(|paid| paid.amount)
             .filter(|amount| self.index().is_some() || *amount == self.amount);

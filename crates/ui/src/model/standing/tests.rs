@@ -1,6 +1,7 @@
 use super::*;
 use crate::testing::play;
 use raftbank_bank::base::{AccountId, Index};
+use raftbank_bank::client::MAX_FINISHED;
 
 /// A payment is acknowledged in block 2, which S1 only claims to have stored.
 const FORGOTTEN: &str = "cluster servers=3 leader=S2 difficulty=2 on=signatures; run until quiet; \
@@ -36,7 +37,15 @@ fn each_need_asks_more_of_a_leader() {
 fn a_payment_is_lost_only_if_the_chain_went_on_without_it_or_no_copy_is_left() {
     let all_down = format!("{PAID}; crash S1; crash S2; crash S3");
     let two_erased = format!("{all_down}; edit S1 block/2 removed; edit S2 block/2 removed");
+    // After as many further answers as a client keeps, it has forgotten the payment.
+    let asks = vec!["Alice: balance; run until Alice answered"; MAX_FINISHED].join("; ");
+    let all_erased = "crash S1; crash S2; crash S3; \
+        edit S1 block/2 removed; edit S2 block/2 removed; edit S3 block/2 removed";
+    let paid_thrice = "cluster servers=3 leader=S1 off=exactly-once; cut S1 -> Alice; \
+        Alice: transfer Bob 10 via S1; run until Bob 120; heal; run until Alice answered";
     for (scenario, kinds, bobs_balance) in [
+        (format!("{PAID}; {asks}; {all_erased}"), vec![LossKind::NoCopy(Index(2))], None),
+        (format!("{paid_thrice}; {asks}"), vec![LossKind::Moved(30)], Some(130)),
         (all_down, vec![], Some(110)),
         (two_erased.clone(), vec![], Some(110)),
         (format!("{two_erased}; edit S3 block/2 removed"), vec![LossKind::NoCopy(Index(2))], None),
