@@ -447,13 +447,21 @@ impl Player {
     /// and held. It omits the number of events, which would change with every optimization of the
     /// engine.
     fn check(&self) -> String {
-        let verdicts = self.simulation.checkers().verdicts();
-        let held = verdicts.filter(|ruling| ruling.checked > 0 && ruling.violations == 0).count();
+        let checkers = self.simulation.checkers();
+        let (undecided, held): (Vec<_>, Vec<_>) = checkers
+            .verdicts()
+            .filter(|ruling| ruling.checked > 0 && ruling.violations == 0)
+            .partition(|ruling| checkers.is_undecided(ruling.property));
+        let mut counts = format!("{} invariants held", held.len());
+        if !undecided.is_empty() {
+            counts += &format!(", {} undecided", undecided.len());
+        }
         let chain = self.past.chain.end(self.simulation.world());
         let state = chain.map_or("no server is up".to_owned(), |chain| chain.to_string());
         match self.past.broken.len() {
-            0 => format!("ok: {state}; {held} invariants held"),
-            broken => format!("violated: {state}; {held} invariants held, {broken} BROKEN"),
+            0 if undecided.is_empty() => format!("ok: {state}; {counts}"),
+            0 => format!("cannot tell: {state}; {counts}"),
+            broken => format!("violated: {state}; {counts}, {broken} BROKEN"),
         }
     }
 

@@ -276,3 +276,18 @@ fn a_violated_invariant_ends_the_scenario() {
     let expected = "line 9, column 1: an invariant is violated: Nothing Goes Back, at ";
     assert!(error.starts_with(expected), "{error}");
 }
+
+/// A deposed leader gives a stale balance, but too many payments are open for the checker to prove it.
+#[test]
+fn an_undecided_invariant_has_not_held() {
+    let open = "Carol: transfer Bob 2 via S1\nBob: transfer Carol 2 via S1\n".repeat(8);
+    let text = format!(
+        "# A claim.\ncluster servers=3 leader=S1 off=read-confirmation,check-quorum\n\
+         partition S1 | S2 S3\nrun 1s\nAlice: transfer Bob 1 via S2\nrun until Alice answered\n\
+         {open}Bob: balance via S1\nrun 100ms\ncheck\n"
+    );
+    let (transcripts, _) = play_exactly(&Scenario::parse(&text).unwrap()).unwrap();
+    let expected =
+        "cannot tell: Alice 99, Bob 101, Carol 100, total 300; 17 invariants held, 1 undecided";
+    assert!(transcripts.concat().iter().any(|line| line == expected), "{transcripts:?}");
+}

@@ -9,6 +9,7 @@ use crate::support::{evidence, playable, solution, source, state, trace};
 use clap::{Args, value_parser};
 use raftbank::base::MAX_SERVERS;
 use raftbank::base::verdict::Verdict;
+use raftbank::check::Property;
 use raftbank::scenario::library::{Chapter, core_path};
 use raftbank::scenario::payment_file::is_payment_file;
 use raftbank::scenario::{Summary, to_text};
@@ -293,6 +294,14 @@ fn print_checks(simulation: &Simulation, quiet: bool) -> bool {
     print_line(format!("{events} events by {now}"), quiet);
     for violation in simulation.checkers().violations() {
         print_line(format!("violated: {violation}"), quiet);
+    }
+    for property in Property::ALL {
+        if simulation.checkers().is_undecided(property) {
+            print_line(
+                format!("cannot tell: the checker of {} reached its limits", property.title()),
+                quiet,
+            );
+        }
     }
     simulation.checkers().is_clean()
 }

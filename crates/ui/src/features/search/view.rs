@@ -9,7 +9,7 @@ use crate::model::queries::rules::missing;
 use crate::model::rerun::Rerun;
 use crate::text::prose::{NBSP, number, short_time};
 use raftbank_bank::base::Rule;
-use raftbank_sim::check::{RuleEffect, Violation};
+use raftbank_sim::check::{Property, RuleEffect, Violation};
 use raftbank_sim::sim::history::History;
 use raftbank_text::{count, plural, thousands};
 
@@ -186,6 +186,11 @@ impl Search {
             Some(found) => {
                 let description = violation::describe(end, found);
                 format!("An invariant is violated with the {rules} on, too. {description}")
+            }
+            None if end.checkers().is_undecided(Property::Linearizability) => {
+                format!(
+                    "With the {rules} on, no violation is found, but Linearizability is undecided."
+                )
             }
             None => format!("With the {rules} on, every invariant holds in this run."),
         };
