@@ -70,6 +70,7 @@ fn has_namesakes<'a>(in_account: &[&MergedRow<'a>], folder: Folder, copies: &Cop
     let rows: Vec<&Row> = owners().map(|merged| &merged.row).collect();
     let links = owners().flat_map(|merged| merged.links.iter().copied());
     !are_equal(rows.iter().map(|row| evidence::identifiers(row)))
+        || !evidence::answers_agree(&rows)
         || !copies.are_senders_own(&rows, links)
 }
 

@@ -2,10 +2,10 @@
 //!
 //! No heading is read, so a form may be in any language.
 
-use crate::Row;
 use crate::folders::SEPARATORS;
 use crate::row::LessonId;
 use crate::work::Link;
+use crate::{Row, names};
 use raftbank_scenario::FirstAnswer;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,15 +32,18 @@ impl<'a> Copies<'a> {
 
     /// Whether the links of these rows, which one student has sent under one name, are all theirs.
     ///
-    /// The sender's word is enough for links that have no answer in common, such as those of two
-    /// browsers. But a link may be a namesake's if it answers a question differently, or if
-    /// somebody else has sent it too.
+    /// A student may have answered again in another browser. But a link with other answers may be a
+    /// namesake's if its name is spelt differently. One that somebody else has sent too needs proof.
     pub(crate) fn are_senders_own(
         &self,
         rows: &[&Row],
         links: impl IntoIterator<Item = &'a Link>,
     ) -> bool {
-        answers_agree(rows) && (self.are_only(links) || share_answers(rows))
+        if !self.are_only(links) {
+            return answers_agree(rows) && share_answers(rows);
+        }
+        let named = rows.iter().filter(|row| !row.name.is_empty());
+        answers_agree(rows) || are_equal(named.map(|row| names::key(&row.name)))
     }
 }
 
@@ -89,7 +92,7 @@ pub(crate) fn may_be_personal(word: &str) -> bool {
 
 /// Whether no question has two different first answers in these rows. A student's later link
 /// repeats the earlier answers with their times, and a namesake's link does not.
-fn answers_agree(rows: &[&Row]) -> bool {
+pub(crate) fn answers_agree(rows: &[&Row]) -> bool {
     let mut known = BTreeMap::new();
     rows.iter().flat_map(|row| row.lessons()).all(|lesson| {
         // An old link does not tell a skipped question from one that was not reached.

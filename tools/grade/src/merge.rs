@@ -1,4 +1,5 @@
-//! Joins the links of one submission into a row, if they are one student's.
+//! Joins the links of one submission into a row, if they are one student's. Where two links answer
+//! one question, the earlier answer counts.
 
 use crate::evidence::{self, Copies, are_equal};
 use crate::folders::{self, Folder};
@@ -123,17 +124,16 @@ fn is_of_one_student<'a>(
         Some(folder) => rows.iter().any(|row| folder.is_personal(&row.name)),
         None => parts.iter().all(|part| part.has_one_author),
     };
-    let links = parts.iter().flat_map(|part| &part.link);
     if is_personal {
         // An unreadable link has no name, and is taken for the author's.
         return are_equal(parts.iter().filter_map(|part| part.student()))
-            && copies.are_senders_own(&rows, links);
+            && copies.are_senders_own(&rows, parts.iter().flat_map(|part| &part.link));
     }
 
     // A group may have namesakes, and an unreadable link may be any member's.
     let students =
         parts.iter().map(|part| Student::of(names::key(&part.row.name), part.link.as_ref()));
-    are_equal(students) && copies.are_senders_own(&rows, links)
+    are_equal(students) && evidence::answers_agree(&rows)
 }
 
 fn merged_row<'a>(

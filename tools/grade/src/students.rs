@@ -2,8 +2,7 @@
 //!
 //! Two rows for one student cost a teacher a minute, and one mark for two students is wrong. So a
 //! name is never enough: rows that differ in an account, an address or a number stay apart. Rows
-//! with one name that do not differ so are joined if they have one [`Origin`], unless
-//! [one may be forwarded](Copies::are_senders_own).
+//! with one name that do not differ so are joined in two cases, which [`Origin`] lists.
 
 use crate::evidence::{self, Copies};
 use crate::link_row::Student;
@@ -20,9 +19,10 @@ pub(crate) struct Namesakes {
 /// The facts that rows with one name must share to be joined.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Origin<'a> {
-    /// An account, an address or a number that is one student's.
+    /// An account, an address or a number that is one student's. Such rows are joined unless
+    /// [one may be forwarded](Copies::are_senders_own).
     Personal { account: Option<&'a str>, identifiers: Vec<String> },
-    /// Everything that is known of a row without one.
+    /// Everything that is known of a row without one. Such rows must also agree in their answers.
     Unknown {
         spelling: String,
         account: Option<&'a str>,
@@ -43,11 +43,13 @@ pub(crate) fn of(rows: &[MergedRow]) -> Vec<Namesakes> {
             origins.entry(Origin::of(&rows[position], &shared)).or_default().push(position);
         }
         let mut students = Vec::new();
-        for positions in origins.into_values() {
+        for (origin, positions) in origins {
             let merged = || positions.iter().map(|position| &rows[*position]);
             let own_rows = Vec::from_iter(merged().map(|merged| &merged.row));
             let links = merged().flat_map(|merged| merged.links.iter().copied());
-            if copies.are_senders_own(&own_rows, links) {
+            let is_own = copies.are_senders_own(&own_rows, links);
+            let has_sender = matches!(origin, Origin::Personal { .. });
+            if is_own && (has_sender || evidence::answers_agree(&own_rows)) {
                 students.push(positions);
             } else {
                 students.extend(positions.into_iter().map(|position| vec![position]));

@@ -7,17 +7,12 @@ fn link(name: &str, option: usize, unix_seconds: u64) -> String {
     homework_link(name, vec![with_answer(of_course("terms"), option, unix_seconds)])
 }
 
-/// Returns a link of another browser than [`link`]'s, with a wrong answer to another lesson.
-fn other_lesson(name: &str) -> String {
-    homework_link(name, vec![with_answer(of_course("paid_twice"), 1, 10)])
-}
-
 fn class_of(files: &[(&str, &str)]) -> Class {
     graded_file(&zipped(&Vec::from_iter(files.iter().map(|(path, text)| (*path, text.as_bytes())))))
 }
 
 #[test]
-fn a_students_files_are_one_row() {
+fn a_students_files_are_one_row_with_the_earlier_answer() {
     for [first, second, essay, other] in [
         [
             "Dev_4_assignsubmission_file_/a",
@@ -41,13 +36,13 @@ fn a_students_files_are_one_row() {
     ] {
         let class = class_of(&[
             (first, &link("Dev", 0, 20)),
-            (second, &other_lesson("dev")),
+            (second, &link("dev", 1, 10)),
             (essay, "An\nessay"),
             (other, "I\nforgot"),
         ]);
         assert_eq!(
             summaries(&class),
-            ["1 of 2 right", "cannot be read: it has no link"],
+            ["0 of 1 right", "cannot be read: it has no link"],
             "{first}"
         );
         assert_eq!(class.rows()[1].name, "Eli");
@@ -78,41 +73,10 @@ fn a_folder_of_a_group_hides_no_student_without_a_link() {
 
 #[test]
 fn rows_from_one_address_have_their_joint_mark_as_a_number() {
-    let [again, first, other] = [link("Dev", 0, 20), other_lesson("Dev"), link("Eli", 1, 30)];
+    let [again, first, other] = [link("Dev", 0, 20), link("Dev", 1, 10), link("Eli", 0, 30)];
     let csv = graded(&format!("d@a.org,{again}\nD@a.org,{first}\ne@a.org,{other}")).csv();
     let marks = csv.lines().map(|line| line.rsplit(',').nth(1).unwrap());
-    assert_eq!(Vec::from_iter(marks), ["\"right together\"", "1", "1", "0"]);
-}
-
-#[test]
-fn a_sender_who_adds_a_namesakes_link_does_not_get_its_marks() {
-    let [own, rival, other] = [link("Wei", 1, 20), link("Wei", 0, 10), other_lesson("Wei")];
-    let mail =
-        |sender: u8, links: &str| format!("From: <wei{sender}@example.org>\nTo: T\n\n{links}\n\n");
-    let account = |path: &str| format!("Wei_{path}");
-    let [first, second, namesakes] =
-        ["1_assignsubmission_file/a", "1_assignsubmission_file/b", "2_assignsubmission_file/a"]
-            .map(account);
-    for (class, expected) in [
-        (graded(&mail(1, &format!("{own}\n{rival}"))), &["", ""][..]),
-        (graded(&(mail(1, &own) + &mail(1, &rival))), &["", ""]),
-        (class_of(&[(&first, &own), (&second, &rival)]), &["", ""]),
-        (graded(&(mail(1, &format!("{own}\n{other}")) + &mail(2, &other))), &["", "", ""]),
-        (class_of(&[(&first, &own), (&second, &other), (&namesakes, &other)]), &["", "", "2"]),
-    ] {
-        assert_eq!(accounts(&class), expected, "{}", class.csv());
-        assert_eq!(class.rows()[0].summary(), "0 of 1 right");
-        assert!(class.rows().iter().all(|row| row.together.is_none()), "{}", class.csv());
-    }
-}
-
-#[test]
-fn a_question_that_an_old_link_left_open_contradicts_no_later_answer() {
-    let mut open = of_course("terms");
-    open.set_first_answers(&[Some(FirstAnswer::undated(None))]);
-    let [old, new] = [homework_link("Dev", vec![open]), link("Dev", 0, 20)];
-    let rows = graded(&format!("d@a.org,{old}\nd@a.org,{new}")).rows();
-    assert_eq!(rows[0].short_notes, ["together 1 of 1 right"]);
+    assert_eq!(Vec::from_iter(marks), ["\"right together\"", "0", "0", "1"]);
 }
 
 #[test]
@@ -259,4 +223,32 @@ fn numbers_in_a_teachers_own_names_are_no_accounts() {
         let class = class_of(&[(ada, &link("Ada", 0, 1)), (bob, "I\nforgot")]);
         assert!(class.rows().len() == 2 && !class.csv().contains("account"), "{ada}");
     }
+}
+
+#[test]
+fn a_sender_does_not_get_the_marks_of_a_link_that_a_namesake_has_sent() {
+    let own = link("Wei", 1, 20);
+    let other = homework_link("Wei", vec![with_answer(of_course("paid_twice"), 1, 10)]);
+    let mail =
+        |sender: u8, links: &str| format!("From: <wei{sender}@example.org>\nTo: T\n\n{links}\n\n");
+    let [first, second, namesakes] =
+        ["1_assignsubmission_file/a", "1_assignsubmission_file/b", "2_assignsubmission_file/a"]
+            .map(|path| format!("Wei_{path}"));
+    for (class, expected) in [
+        (graded(&(mail(1, &format!("{own}\n{other}")) + &mail(2, &other))), ["", "", ""]),
+        (class_of(&[(&first, &own), (&second, &other), (&namesakes, &other)]), ["", "", "2"]),
+    ] {
+        assert_eq!(accounts(&class), expected, "{}", class.csv());
+        assert_eq!(class.rows()[0].summary(), "0 of 1 right");
+        assert!(class.rows().iter().all(|row| row.together.is_none()), "{}", class.csv());
+    }
+}
+
+#[test]
+fn a_question_that_an_old_link_left_open_contradicts_no_later_answer() {
+    let mut open = of_course("terms");
+    open.set_first_answers(&[Some(FirstAnswer::undated(None))]);
+    let [old, new] = [homework_link("Dev", vec![open]), link("Dev", 0, 20)];
+    let rows = graded(&format!("{old}\n{new}")).rows();
+    assert_eq!(rows[0].short_notes, ["together 1 of 1 right"]);
 }

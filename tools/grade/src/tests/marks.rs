@@ -170,14 +170,15 @@ fn check(class: &[Student], evidence: Evidence, files: &Files) {
             }
         }
 
-        // A student who answered twice cannot be told from two namesakes.
-        if student.hand_ins == HandIns::Retried {
+        // A student who answered twice has a row for each answer, unless both links are certain.
+        let is_certain = matches!(evidence, Evidence::Sender | Evidence::Account) && !is_forwarding;
+        if student.hand_ins == HandIns::Retried && !is_certain {
             let is_apart = own.len() > 1 && own.iter().all(|row| !row.notes.is_empty());
-            assert!(is_apart, "{number}: {csv}");
+            assert!(is_apart || marks.contains(&student.earned()), "{number}: {csv}");
         } else {
             assert!(marks.contains(&student.earned()), "{number} lacks their marks: {csv}");
         }
-        if evidence == Evidence::Account && !is_forwarding && student.hand_ins != HandIns::Retried {
+        if evidence == Evidence::Account && !is_forwarding {
             assert!(matches!(own[..], [row] if row.account.is_some()), "{number}: {csv}");
         }
     }
