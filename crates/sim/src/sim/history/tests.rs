@@ -4,6 +4,7 @@
 use super::*;
 use crate::sim::swarm::hostile_run;
 use crate::sim::{Chaos, Config, Disks, LoadRate, Mirror, Stamped};
+use crate::trace::EventId;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::stream;
 use raftbank_bank::base::{AccountId, ClientId, ServerId, Span};
