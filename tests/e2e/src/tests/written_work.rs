@@ -177,7 +177,7 @@ pub(crate) async fn a_folder_adopts_the_roots_work_once_and_deletes_it_there_too
     page.go_afresh(&course).await;
     open_hand_in(page).await;
     page.sidebar().named(CONTINUE).click().await;
-    page.sidebar().shows("in “Terms”").await;
+    page.sidebar().shows("It holds 1 lesson").await;
     wait_until_stored(page, AN_ANSWER, true).await;
     page.button("Delete these answers").click().await;
     page.button("Delete them").click().await;
