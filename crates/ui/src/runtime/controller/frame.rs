@@ -43,13 +43,15 @@ impl Controller {
     pub(crate) fn advance_frame(&mut self, at: f64) -> bool {
         // Drawing the whole page has used up most of this frame.
         let has_drawn = std::mem::take(&mut self.screen.needs_paint);
-        let budget_ms = |usual_ms| if has_drawn { WORK_MS } else { usual_ms };
+        let fast_work_ms = if has_drawn { WORK_MS } else { TOP_SPEED_WORK_MS };
         let real_ms = at - self.clock.last_frame.replace(at).unwrap_or(at);
         let counted_ms = real_ms.clamp(0.0, FRAME_MS_MAX);
         let was_advancing = self.is_advancing();
         let was_rushing = self.session.run.script.fast_forward_to.is_some();
 
-        self.continue_loading(budget_ms(BLOCKING_MS));
+        if !has_drawn {
+            self.continue_loading(BLOCKING_MS);
+        }
 
         // Only one of these may move the moment that is shown.
         let mut is_at_top_speed = false;
@@ -58,7 +60,7 @@ impl Controller {
         } else if self.session.run.script.fast_forward_to.is_some() {
             self.fast_forward(WORK_MS);
         } else if was_advancing && !self.session.is_switching() {
-            is_at_top_speed = self.play_frame(counted_ms, real_ms, budget_ms(TOP_SPEED_WORK_MS))
+            is_at_top_speed = self.play_frame(counted_ms, real_ms, fast_work_ms)
                 || self.lessons.scripted_runs > 0;
             self.pause_at_event();
             self.clock.rest.pass(counted_ms);

@@ -74,6 +74,8 @@ pub(super) enum Loading {
         shown_from_ms: f64,
         then: Option<AfterReplay>,
     },
+    /// Waiting to read a file of payments.
+    UnreadPayments(String),
     /// Playing a file of payments.
     Payments(Box<Preparation>, Reading),
 }
@@ -206,6 +208,7 @@ impl Controller {
                     Err(error) => self.report_scenario_error(&text, &error),
                 }
             }
+            Loading::UnreadPayments(text) => self.read_payments(&text),
             Loading::Payments(preparation, reading) => self.continue_payments(preparation, reading),
             Loading::Grading { mut grading, player, submission } => {
                 match grading.advance(STEPS_PER_CLOCK_CHECK) {
@@ -299,6 +302,7 @@ impl Controller {
             Some(Loading::Preparing { preparation, .. }) => {
                 ("Loading the scenario", preparation.progress())
             }
+            Some(Loading::UnreadPayments(_)) => ("Playing the payments", 0.0),
             Some(Loading::Payments(preparation, _)) => {
                 ("Playing the payments", preparation.progress())
             }

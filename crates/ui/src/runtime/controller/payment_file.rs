@@ -11,13 +11,24 @@ use raftbank_sim::sim::Config;
 use raftbank_sim::sim::history::Moment;
 use raftbank_text::sentence;
 
+/// The size of a file that is read at once. A larger one gets a frame of its own, after its progress is drawn.
+const QUICK_BYTES_MAX: usize = 32_000;
+
 impl Controller {
-    /// Starts to play a file of payments, with as many servers and the same opening balance as the
-    /// visitor's own bank. Its other settings could keep a payment from ever being answered.
+    /// Starts to play a file of payments.
     pub(crate) fn open_payments(&mut self, text: &str) {
-        let end_ms = self.platform.clock_ms() + BLOCKING_MS;
         self.cancel_loading();
         self.uncover_run();
+        self.lessons.loading = Some(Loading::UnreadPayments(text.to_owned()));
+        if text.len() <= QUICK_BYTES_MAX {
+            self.continue_loading(BLOCKING_MS);
+        }
+        self.screen.needs_paint = true;
+    }
+
+    /// Reads a file for a bank with as many servers and the same opening balance as the visitor's own.
+    /// Its other settings could keep a payment from ever being answered.
+    pub(super) fn read_payments(&mut self, text: &str) {
         let own = &self.session.own_run().config;
         let config = Config {
             servers: own.members(),
@@ -29,8 +40,6 @@ impl Controller {
             Ok((scenario, reading)) => {
                 let preparation = Box::new(Preparation::new(scenario, STEPS_MAX).recording());
                 self.lessons.loading = Some(Loading::Payments(preparation, reading));
-                self.continue_loading(end_ms - self.platform.clock_ms());
-                self.screen.needs_paint = true;
             }
             Err(error) => self.report_not_opened(sentence(&error.to_string())),
         }

@@ -81,7 +81,7 @@ impl Controller {
     }
 
     /// Returns the fraction of a replay that is done, while one is under way.
-    pub(super) fn opening_progress(&self) -> Option<f64> {
+    pub(crate) fn opening_progress(&self) -> Option<f64> {
         let (ticket, fraction) = self.opening?;
         self.session.is_wanted(ticket).then_some(fraction)
     }

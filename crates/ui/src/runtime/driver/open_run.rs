@@ -136,8 +136,13 @@ impl Driver {
         if !self.controller.session.is_wanted(ticket) {
             return false;
         }
+        let is_first = self.controller.opening_progress().is_none();
         self.controller.opening = Some((ticket, progress));
-        self.refresh_progress();
+        if is_first {
+            self.refresh();
+        } else {
+            self.show_progress();
+        }
         true
     }
 

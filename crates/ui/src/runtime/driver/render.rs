@@ -14,7 +14,7 @@ use crate::runtime::controller::{PageModel, Views};
 use std::rc::Rc;
 
 /// The interval between refreshes while the engine runs as fast as it can.
-const TOP_SPEED_REFRESH_MS: f64 = 250.0;
+const TOP_SPEED_REFRESH_MS: f64 = 500.0;
 
 /// The same during `raftbank.run`, whose caller only waits for the end.
 const SCRIPT_REFRESH_MS: f64 = 1000.0;
@@ -158,8 +158,7 @@ impl Driver {
         self.publish(shown);
     }
 
-    /// Rebuilds only the parts that show the progress of loading, searching, or computing a run's
-    /// checksum.
+    /// Rebuilds only the parts that show the progress of searching, or of computing a run's checksum.
     pub(super) fn refresh_progress(&mut self) {
         let Some(mut shown) = self.shown.as_deref().cloned() else { return };
         shown.narration = Rc::new(self.controller.narration());
