@@ -15,6 +15,7 @@ use super::{Playback, PreparedLesson, Scenario, ScenarioError, SubmissionError, 
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Recorder;
+use raftbank_sim::sim::run::Observer;
 use std::collections::VecDeque;
 
 /// The step limit of an attempt that can only add advice to an error, so that the error comes soon.

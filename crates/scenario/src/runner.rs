@@ -20,6 +20,7 @@ use raftbank_bank::base::{Endpoint, ServerId, Time};
 use raftbank_bank::disk::Disk;
 use raftbank_sim::check::Accountability;
 use raftbank_sim::sim::history::{History, Recorder};
+use raftbank_sim::sim::run::Observer;
 use raftbank_sim::sim::{Action, Disks, Simulation};
 use raftbank_sim::trace::EventId;
 use raftbank_text::count_irregular;

@@ -66,8 +66,8 @@ pub use recorder::Recorder;
 pub use roles::{Role, RoleChange, Roles};
 pub use seek::{Moment, Seek};
 
-use super::run::{Recording, TurnResult};
-use super::{ActError, Action, Run, RunError, Simulation};
+use super::run::Observer;
+use super::{ActError, Action, Replay, Run, RunError, Simulation};
 use raftbank_bank::base::Time;
 
 /// A simulation with the checkpoints and indexes needed to revisit its past.
@@ -83,27 +83,13 @@ impl History {
     /// # Panics
     /// If the simulation has already made a turn.
     pub fn new(tip: Simulation) -> Self {
-        Self::paced(tip, Pace::USUAL)
+        Recorder::new(&tip).into_history(tip)
     }
 
-    /// Creates the history of a new run, with this checkpoint spacing.
-    ///
-    /// # Panics
-    /// If the simulation has already made a turn.
-    pub(crate) fn paced(tip: Simulation, pace: Pace) -> Self {
-        Recorder::paced(&tip, pace).into_history(tip)
-    }
-
-    /// Starts a replay of a run that builds its history.
-    pub fn replay(run: Run) -> Result<HistoryReplay, RunError> {
-        Self::replay_paced(run, Pace::USUAL)
-    }
-
-    /// Like [`History::replay`], with this checkpoint spacing.
-    pub(crate) fn replay_paced(run: Run, pace: Pace) -> Result<HistoryReplay, RunError> {
-        let run = run.migrated();
-        let history = Self::paced(run.begin()?, pace);
-        Ok(HistoryReplay { history, run })
+    /// Starts a replay that records the history of a run. Nothing limits its cost, so the run must be
+    /// one that has been played here already.
+    pub fn replay(run: Run) -> Result<Replay<Recorder>, RunError> {
+        Ok(run.replay()?.trusted().recording())
     }
 
     /// Returns the simulation at the end of the run.
@@ -193,41 +179,5 @@ impl History {
     /// Builds the history of a branch that starts with this simulation.
     fn fork(&self, from: Simulation) -> Self {
         self.recorder.up_to(&from).into_history(from)
-    }
-}
-
-/// An incremental replay of a run that builds its history.
-#[derive(Clone, Debug)]
-pub struct HistoryReplay {
-    history: History,
-    run: Run,
-}
-
-impl HistoryReplay {
-    /// Replays at most `turns` turns, and stops early after an action. Returns true at the end of
-    /// the run.
-    pub fn advance(&mut self, turns: u64) -> Result<bool, RunError> {
-        let acted = self.history.tip.world().actions().len();
-        for _ in 0..turns {
-            let recording = Recording::of_run(&self.run);
-            let result = self.history.drive(|tip| recording.turn(tip, Time(u64::MAX)))?;
-            if result == TurnResult::End {
-                return Ok(true);
-            }
-            if self.history.tip.world().actions().len() > acted {
-                break;
-            }
-        }
-        Ok(false)
-    }
-
-    /// Returns the fraction of the run that has been replayed, from 0 to 1.
-    pub fn progress(&self) -> f64 {
-        self.run.fraction_replayed(&self.history.tip)
-    }
-
-    /// Returns the history as far as it has been replayed.
-    pub fn into_history(self) -> History {
-        self.history
     }
 }

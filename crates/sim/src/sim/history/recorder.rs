@@ -3,6 +3,7 @@
 
 use super::{Checkpoints, DroppedBlocks, History, LeaderSpans, Marks, Pace, Roles};
 use crate::sim::Simulation;
+use crate::sim::run::Observer;
 use crate::trace::EventId;
 
 /// The checkpoints and indexes of a run: all of a [`History`] but its simulation.
@@ -18,14 +19,6 @@ pub struct Recorder {
 }
 
 impl Recorder {
-    /// Starts to record a new run.
-    ///
-    /// # Panics
-    /// If the simulation has already made a turn.
-    pub fn new(simulation: &Simulation) -> Self {
-        Self::paced(simulation, Pace::USUAL)
-    }
-
     /// Like [`Self::new`], with this checkpoint spacing.
     pub(super) fn paced(simulation: &Simulation, pace: Pace) -> Self {
         let mut recorder = Self {
@@ -38,24 +31,6 @@ impl Recorder {
         };
         recorder.observe(simulation);
         recorder
-    }
-
-    /// Adds the last turn's events to the timeline's indexes, and takes a checkpoint if one is due.
-    /// Call this after each turn.
-    pub fn observe(&mut self, simulation: &Simulation) {
-        let (world, trace) = (simulation.world(), simulation.trace());
-        let turn = world.turn();
-        if trace.last_id() > self.last_observed {
-            for event in trace.after(self.last_observed) {
-                self.marks.observe(turn, event);
-                self.leader_spans.observe(event, world);
-                self.roles.observe(event);
-                self.dropped.observe(turn, event, world);
-            }
-            self.last_observed = trace.last_id();
-            self.marks.observe_findings(turn, world.now(), simulation.checkers());
-        }
-        self.checkpoints.offer(simulation);
     }
 
     /// Returns the history of the simulation that was observed.
@@ -78,5 +53,33 @@ impl Recorder {
             dropped: self.dropped.fork(world.turn(), world),
             last_observed: earlier.trace().last_id(),
         }
+    }
+}
+
+impl Observer for Recorder {
+    /// Starts to record a new run.
+    ///
+    /// # Panics
+    /// If the simulation has already made a turn.
+    fn new(simulation: &Simulation) -> Self {
+        Self::paced(simulation, Pace::USUAL)
+    }
+
+    /// Adds the last turn's events to the timeline's indexes, and takes a checkpoint if one is due.
+    /// Call this after each turn.
+    fn observe(&mut self, simulation: &Simulation) {
+        let (world, trace) = (simulation.world(), simulation.trace());
+        let turn = world.turn();
+        if trace.last_id() > self.last_observed {
+            for event in trace.after(self.last_observed) {
+                self.marks.observe(turn, event);
+                self.leader_spans.observe(event, world);
+                self.roles.observe(event);
+                self.dropped.observe(turn, event, world);
+            }
+            self.last_observed = trace.last_id();
+            self.marks.observe_findings(turn, world.now(), simulation.checkers());
+        }
+        self.checkpoints.offer(simulation);
     }
 }

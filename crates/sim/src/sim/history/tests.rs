@@ -2,6 +2,7 @@
 //! other.
 
 use super::*;
+use crate::sim::run::TurnResult;
 use crate::sim::swarm::hostile_run;
 use crate::sim::{Chaos, Config, Disks, LoadRate, Mirror, Stamped};
 use crate::trace::EventId;
@@ -43,7 +44,11 @@ fn assert_same(sought: &Simulation, expected: &Simulation, label: &str) {
 }
 
 fn history_of(run: &Run) -> History {
-    let mut replay = History::replay_paced(run.clone(), PACE).expect("the replay starts");
+    let mut replay = run
+        .clone()
+        .replay()
+        .expect("the replay starts")
+        .observed_by(|start| Recorder::paced(start, PACE));
     while !replay.advance(10_000).expect("the replay is exact") {}
     replay.into_history()
 }

@@ -43,7 +43,7 @@ mod seal;
 mod tests;
 
 pub use initial_view::{InitialView, MAX_CAPTION, Stamp};
-pub use replay::Replay;
+pub use replay::{Observer, Replay};
 pub use seal::{Finding, ReplayChecksum, Sealer};
 
 pub(super) use recording::{Recording, TurnResult};
@@ -232,7 +232,7 @@ impl Run {
     }
 
     /// Returns the fraction of this run that a simulation has replayed, from 0 to 1.
-    pub(super) fn fraction_replayed(&self, simulation: &Simulation) -> f64 {
+    fn fraction_replayed(&self, simulation: &Simulation) -> f64 {
         (simulation.world().steps() as f64 / self.steps.max(1) as f64).min(1.0)
     }
 

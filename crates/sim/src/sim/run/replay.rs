@@ -19,23 +19,38 @@ const EXTRA_STEPS: u64 = 100_000;
 
 /// An incremental replay, which runs in slices so that the page stays responsive.
 #[derive(Clone, Debug)]
-pub struct Replay {
+pub struct Replay<O = ()> {
     simulation: Simulation,
     run: Run,
     sealer: Option<Sealer>,
-    recorder: Option<Recorder>,
+    observer: O,
     by_times: Option<ByTimes>,
-    budget: Budget,
-    retry: Option<Retry>,
+    /// `None` for a run that has been played here already.
+    budget: Option<Budget>,
+    retry: Option<Retry<O>>,
+}
+
+/// Something that sees each turn of a [`Replay`]: a [`Recorder`], or `()` for nobody.
+pub trait Observer: Clone {
+    /// Starts to observe a simulation that has not made a turn yet.
+    fn new(simulation: &Simulation) -> Self;
+
+    fn observe(&mut self, simulation: &Simulation);
+}
+
+impl Observer for () {
+    fn new(_: &Simulation) {}
+
+    fn observe(&mut self, _: &Simulation) {}
 }
 
 /// The second attempt of [`Run::open`], on the oldest engine revision.
 #[derive(Clone, Debug)]
-enum Retry {
+enum Retry<O> {
     /// The attempt has not started, and would use these rules.
     Possible(Rules),
     /// The attempt is running. If it is not exact either, the first attempt counts.
-    Running { first: Box<Replay>, result: Result<bool, RunError> },
+    Running { first: Box<Replay<O>>, result: Result<bool, RunError> },
 }
 
 /// The state of a replay that follows only the times of the actions.
@@ -47,19 +62,42 @@ struct ByTimes {
     skipped: u64,
 }
 
+impl Replay<Recorder> {
+    /// Returns the history as far as it has been replayed.
+    pub fn into_history(self) -> History {
+        self.observer.into_history(self.simulation)
+    }
+}
+
 impl Replay {
+    /// Makes a new replay record the run's history too.
+    pub fn recording(self) -> Replay<Recorder> {
+        self.observed_by(Recorder::new)
+    }
+
+    /// Gives a new replay the observer that `create` returns.
+    pub(crate) fn observed_by<O>(self, create: impl FnOnce(&Simulation) -> O) -> Replay<O> {
+        let Self { simulation, run, sealer, observer: (), by_times, budget, retry } = self;
+        let retry = retry.map(|retry| match retry {
+            Retry::Possible(rules) => Retry::Possible(rules),
+            Retry::Running { .. } => panic!("the replay has begun"),
+        });
+        Replay { observer: create(&simulation), simulation, run, sealer, by_times, budget, retry }
+    }
+}
+
+impl<O: Observer> Replay<O> {
     pub(super) fn begin(run: Run, sealing: bool) -> Result<Self, RunError> {
         let run = run.migrated();
         run.check()?;
         let simulation = run.begin()?;
-        let sealer = sealing.then(Sealer::default);
         let mut replay = Self {
+            observer: O::new(&simulation),
             simulation,
             run,
-            sealer,
-            recorder: None,
+            sealer: sealing.then(Sealer::default),
             by_times: None,
-            budget: Budget::default(),
+            budget: Some(Budget::default()),
             retry: None,
         };
         replay.update_seal();
@@ -71,9 +109,9 @@ impl Replay {
         Self { retry: self.run.config.rules.for_oldest_engine().map(Retry::Possible), ..self }
     }
 
-    /// Makes a new replay record the run's history too, for [`Self::into_history`].
-    pub fn recording(self) -> Self {
-        Self { recorder: Some(Recorder::new(&self.simulation)), ..self }
+    /// Lifts the limits that guard against a stranger's run.
+    pub(crate) fn trusted(self) -> Self {
+        Self { budget: None, ..self }
     }
 
     /// Makes the replay follow only the times of the actions: it executes each after everything
@@ -122,9 +160,7 @@ impl Replay {
             Some(Retry::Possible(rules)) if result != Err(RunError::TooCostly) => {
                 let mut run = self.run.clone();
                 run.config.rules = rules;
-                let mut second = run.replay_sealing()?;
-                second.recorder = self.recorder.as_ref().map(|_| Recorder::new(&second.simulation));
-                let first = Box::new(std::mem::replace(self, second));
+                let first = Box::new(std::mem::replace(self, Self::begin(run, true)?));
                 self.retry = Some(Retry::Running { first, result });
                 Ok(false)
             }
@@ -140,10 +176,10 @@ impl Replay {
         let ended =
             if self.by_times.is_some() { self.follow_times() } else { self.follow_steps()? };
         self.update_seal();
-        if let Some(recorder) = &mut self.recorder {
-            recorder.observe(&self.simulation);
+        self.observer.observe(&self.simulation);
+        if let Some(budget) = &mut self.budget {
+            budget.charge(self.simulation.world())?;
         }
-        self.budget.charge(self.simulation.world())?;
         Ok(ended)
     }
 
@@ -260,10 +296,5 @@ impl Replay {
     /// Returns the simulation as far as it has been replayed.
     pub fn into_simulation(self) -> Simulation {
         self.simulation
-    }
-
-    /// Returns the history as far as it has been replayed, if the replay is [recording](Self::recording).
-    pub fn into_history(self) -> Option<History> {
-        Some(self.recorder?.into_history(self.simulation))
     }
 }

@@ -19,8 +19,8 @@ use raftbank_scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
     TextOrigin,
 };
-use raftbank_sim::sim::Run;
-use raftbank_sim::sim::history::{History, HistoryReplay};
+use raftbank_sim::sim::history::{History, Recorder};
+use raftbank_sim::sim::{Replay, Run};
 use std::rc::Rc;
 
 /// The step limit for playing a scenario off screen: a few seconds of work.
@@ -68,7 +68,7 @@ pub(super) enum Loading {
     Grading { grading: Box<Regrading>, player: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Replaying {
-        replay: Box<HistoryReplay>,
+        replay: Box<Replay<Recorder>>,
         player: Box<LessonPlayer>,
         to: Moment,
         shown_from_ms: f64,

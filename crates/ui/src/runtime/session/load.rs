@@ -12,7 +12,7 @@ use crate::model::queries::faults;
 use crate::model::rerun::Rerun;
 use raftbank_bank::base::verdict::Verdict;
 use raftbank_bank::base::{Rules, Time};
-use raftbank_sim::sim::history::History;
+use raftbank_sim::sim::history::{History, Recorder};
 use raftbank_sim::sim::run::{Finding, Stamp};
 use raftbank_sim::sim::{Action, Replay, Run, RunError, Simulation, Stamped};
 use raftbank_text::count;
@@ -55,13 +55,13 @@ enum Phase {
     /// Replaying the whole run, to compare it with its seal. `opening` is a copy of the replay from
     /// the last step before the moment at which the run opens.
     Checking {
-        replay: Box<Replay>,
+        replay: Box<Replay<Recorder>>,
         is_exact: bool,
-        opening: Option<Box<Replay>>,
+        opening: Option<Box<Replay<Recorder>>>,
     },
     /// Replaying up to the moment at which the run opens. `rest` has the actions after it.
     Rewinding {
-        replay: Box<Replay>,
+        replay: Box<Replay<Recorder>>,
         rest: Vec<Stamped>,
         whole: Box<History>,
     },
@@ -105,8 +105,11 @@ impl Load {
     }
 
     /// Replays one slice. Returns the fraction that is done, or `None` once the run can be shown.
+    ///
+    /// # Panics
+    /// If an earlier slice has failed.
     pub(crate) fn advance(&mut self) -> Result<Option<f64>, RunError> {
-        let Some(phase) = self.phase.take() else { return Ok(None) };
+        let phase = self.phase.take().expect("a load ends at its first error");
         let phase = self.advance_phase(phase)?;
         Ok(match self.phase.insert(phase) {
             Phase::Repeating { rerun, .. } => Some(rerun.progress()),
@@ -143,7 +146,7 @@ impl Load {
                 Ok(false) => Ok(Phase::Rewinding { replay, rest, whole }),
                 Ok(true) => {
                     self.pending_actions = rest;
-                    Ok(Phase::Done(Box::new(history_of(*replay))))
+                    Ok(Phase::Done(Box::new(replay.into_history())))
                 }
                 // The opening moment does not fit the run, so its end is shown.
                 Err(_) => Ok(Phase::Done(whole)),
@@ -155,8 +158,8 @@ impl Load {
     /// Like [`Replay::advance`], but copies the replay into `opening` when it passes that moment.
     fn check_slice(
         &self,
-        replay: &mut Replay,
-        opening: &mut Option<Box<Replay>>,
+        replay: &mut Replay<Recorder>,
+        opening: &mut Option<Box<Replay<Recorder>>>,
     ) -> Result<bool, RunError> {
         let before = replay.simulation().world().steps();
         let from = self.run.initial_view.from.filter(|from| before < from.after_steps);
@@ -190,7 +193,11 @@ impl Load {
     }
 
     /// Notes how the finished replay compares with the original, and returns the next phase.
-    fn end_check(&mut self, replay: Replay, opening: Option<&Replay>) -> Result<Phase, RunError> {
+    fn end_check(
+        &mut self,
+        replay: Replay<Recorder>,
+        opening: Option<&Replay<Recorder>>,
+    ) -> Result<Phase, RunError> {
         // A broken seal gets a warning. A run of an older engine gets a note if it still replays
         // the same, and a warning if it does not.
         let finding = replay.finding();
@@ -203,7 +210,7 @@ impl Load {
 
         // The moment at which the run opens means something only in the original run.
         let opens_at = if matches_original { self.run.initial_view.from } else { None };
-        Phase::opening(history_of(replay), opens_at, opening)
+        Phase::opening(replay.into_history(), opens_at, opening)
     }
 
     /// Returns the replayed run, paused, or `None` if the replay has not finished. `speed` applies
@@ -264,7 +271,7 @@ impl Phase {
     fn opening(
         whole: History,
         opens_at: Option<Stamp>,
-        earlier: Option<&Replay>,
+        earlier: Option<&Replay<Recorder>>,
     ) -> Result<Self, RunError> {
         let whole = Box::new(whole);
         let Some(from) = opens_at else { return Ok(Self::Done(whole)) };
@@ -275,8 +282,4 @@ impl Phase {
         };
         Ok(Self::Rewinding { replay: Box::new(replay), rest, whole })
     }
-}
-
-fn history_of(replay: Replay) -> History {
-    replay.into_history().expect("every replay of a load is recording")
 }
