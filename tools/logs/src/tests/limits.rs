@@ -49,6 +49,11 @@ fn a_dump_neither_hides_a_violation_nor_makes_one() {
         dump("{1 100} ", 30),
         dump("{1 100} ", 50_000),
         dump("{Term:1 Index:1 Command:{Append x false}} ", 500),
+        dump("{Term:2 Command:5} ", 1),
+        dump("{Term:0 Command:0} {Term:1 Command:5} ", 1),
+        dump("Entry { term: 1, index: 1 }, ", 2),
+        dump("LogEntry(term=2, command='x'), ", 2),
+        dump("{}", 1),
         ".".repeat(500),
     ] {
         for (term, outcome) in [(2, Outcome::Broken), (3, Outcome::Holds)] {
@@ -59,6 +64,9 @@ fn a_dump_neither_hides_a_violation_nor_makes_one() {
             }
         }
     }
+
+    let unlabelled = "S2 became leader in term 2 with [{Term:0 Command:0} {Term:1 Command:5}]";
+    assert_eq!(analyze(&format!("{LEADS}{unlabelled}")).outcome, Outcome::Broken);
 
     let in_header = format!("{LEADS}[S2 T2 {}] became leader", "x ".repeat(40));
     assert_eq!(analyze(&in_header).outcome, Outcome::Broken);

@@ -4,8 +4,8 @@
 //! Free text is a student's debug output. A token's meaning is a `Word`, and `Word::Opaque` is a
 //! quantity that must not be taken for a server, a term or an index.
 //!
-//! A *dump* is a long list in square brackets, such as a server's log. Its terms and commands are
-//! not the speaker's, so it is left out, and what follows it is read as usual.
+//! A *dump* is a list in square brackets that is long, or that has a log's entries. Its terms and
+//! commands are not the speaker's, so it is left out, and what follows it is read as usual.
 
 use super::labels::is_verb;
 use super::vocabulary::{self, CHINESE, IndexKind, Label, Role, TermKind, Word};
@@ -122,9 +122,18 @@ struct Lexer<'a> {
     at: usize,
     gap: Gap,
     tokens: Vec<Token<'a>>,
-    /// The position of the first token of each list that is still open.
-    lists: Vec<usize>,
+    lists: Vec<OpenList>,
     is_cut: bool,
+}
+
+/// A list whose closing bracket is yet to come.
+struct OpenList {
+    /// The position of its first token.
+    start: usize,
+    /// Whether it follows a word such as `log` or `entries`.
+    is_log: bool,
+    /// The number of its items that have fields, as in `[{Term:1 Command:5}]` or `log=[Entry(term=1)]`.
+    records: usize,
 }
 
 impl<'a> Lexer<'a> {
@@ -280,7 +289,13 @@ impl<'a> Lexer<'a> {
             b'.' => self.gap.has_break |= !next.is_ascii_alphabetic(),
             b'[' => self.open_list(),
             b']' => self.close_list(),
-            b'(' | b'{' | b'<' => self.gap.has_opening = true,
+            b'(' | b'{' => {
+                self.gap.has_opening = true;
+                if let Some(list) = self.lists.last_mut() {
+                    list.records += usize::from(symbol == b'{' || list.is_log);
+                }
+            }
+            b'<' => self.gap.has_opening = true,
             b')' | b'}' | b'>' => self.gap.has_closing = true,
             b':' | b'=' => self.gap.has_assignment = true,
             b'-' | b'_' | b'#' | b'"' => {}
@@ -291,21 +306,30 @@ impl<'a> Lexer<'a> {
 
     fn open_list(&mut self) {
         self.gap.has_opening = true;
-        self.lists.push(self.tokens.len());
+        let is_log = self.tokens.last().is_some_and(|token| token.word == Word::Log);
+        self.lists.push(OpenList { start: self.tokens.len(), is_log, records: 0 });
     }
 
     /// Ends a list, and shortens it if it is a dump.
     fn close_list(&mut self) {
         self.gap.has_closing = true;
-        let is_dump = |start: &usize| self.tokens.len().saturating_sub(*start) > MAX_LIST_TOKENS;
-        let Some(start) = self.lists.pop().filter(is_dump) else { return };
+        let Some(OpenList { start, is_log, records }) = self.lists.pop() else { return };
+        // A single record may be a message, as in `reply[&{1 true}]`.
+        let has_entries = records >= if is_log { 1 } else { 2 };
+        let tokens_max = if has_entries { 0 } else { MAX_LIST_TOKENS };
+        if self.tokens.len().saturating_sub(start) <= tokens_max {
+            return;
+        }
         self.is_cut |= self.tokens[start..].iter().any(Token::may_be_evidence);
 
         // The start of the list may be part of the statement: the speaker in `[S1 T2 …] wins`, or
         // the entry in `applies [{index: 4, …}, …]`.
         let before = || self.tokens[..start].iter().take(MAX_TOKENS).map(|token| token.word);
-        if !before().any(is_verb) || before().any(|word| word == Word::Apply) {
-            self.tokens.truncate(start + MAX_LIST_TOKENS / 2);
+        let may_be_header = !(is_log && has_entries) && !before().any(is_verb);
+        if may_be_header || before().any(|word| word == Word::Apply) {
+            if self.tokens.len() - start > MAX_LIST_TOKENS {
+                self.tokens.truncate(start + MAX_LIST_TOKENS / 2);
+            }
         } else {
             self.tokens.truncate(start + 1);
             self.tokens[start].word = Word::Opaque;
