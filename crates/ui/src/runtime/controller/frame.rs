@@ -41,7 +41,7 @@ impl Controller {
     /// Does the work of the frame at real time `at`, in milliseconds. Returns whether the engine is
     /// loading or running as fast as it can, in which case most frames should draw nothing.
     pub(crate) fn advance_frame(&mut self, at: f64) -> bool {
-        // Drawing the whole page has used up most of this frame.
+        // A paint is due after the whole page was drawn, which has used up most of this frame.
         let has_drawn = std::mem::take(&mut self.screen.needs_paint);
         let fast_work_ms = if has_drawn { WORK_MS } else { TOP_SPEED_WORK_MS };
         let real_ms = at - self.clock.last_frame.replace(at).unwrap_or(at);

@@ -50,6 +50,7 @@ impl Controller {
         let keys = self.screen.state.panel.filter(|panel| *panel == Panel::Keys);
         self.select(None);
         self.cancel_search();
+        self.abandon_loading();
         self.screen.state.panel = keys;
         self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
     }

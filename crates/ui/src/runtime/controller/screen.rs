@@ -156,11 +156,13 @@ impl Controller {
 
     /// Closes whatever would hide a search or the differences between two branches.
     pub(super) fn uncover_run(&mut self) {
+        self.abandon_loading();
         self.uncover_banners();
         self.session.run.sticky_banners.retain(|banner| !banner.is_refusal());
     }
 
     pub(crate) fn check_receipt(&mut self, text: &str) {
+        self.abandon_loading();
         self.uncover_banners();
         self.screen.narrator.receipt = Some(receipt::report(self.simulation().world(), text));
     }

@@ -80,6 +80,13 @@ impl Controller {
         self.begin_opening();
     }
 
+    /// Cancels a load whose progress fills the sidebar, because the visitor has turned to something else.
+    pub(super) fn abandon_loading(&mut self) {
+        if self.loading_progress().is_some() {
+            self.cancel_loading();
+        }
+    }
+
     /// Returns the fraction of a replay that is done, while one is under way.
     pub(crate) fn opening_progress(&self) -> Option<f64> {
         let (ticket, fraction) = self.opening?;

@@ -36,11 +36,16 @@ pub(crate) struct Browser {
     pub editor_text: Option<Rc<str>>,
     pub size: ScreenSize,
     /// The real time that passes with each look at the clock. At 0, no work budget ever runs out.
-    pub tick_ms: f64,
+    pub tick_ms: Rc<Cell<f64>>,
     pub now_ms: Rc<Cell<f64>>,
 }
 
 impl Browser {
+    /// Returns a browser in which work takes time: see [`Self::tick_ms`].
+    pub(crate) fn slow(tick_ms: f64) -> Self {
+        Self { tick_ms: Rc::new(Cell::new(tick_ms)), ..Self::default() }
+    }
+
     /// Loads the page with a small saved bank, whose servers have just started.
     pub(crate) fn open(&self, display: Display) -> Controller {
         Controller::new(Site::with_bank().open(), display, Box::new(self.clone()))
@@ -146,7 +151,7 @@ impl WorkStore for Browser {
 
 impl Platform for Browser {
     fn clock_ms(&self) -> f64 {
-        self.now_ms.replace(self.now_ms.get() + self.tick_ms)
+        self.now_ms.replace(self.now_ms.get() + self.tick_ms.get())
     }
 
     fn unix_seconds(&self) -> u64 {

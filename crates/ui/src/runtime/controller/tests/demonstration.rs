@@ -110,7 +110,7 @@ fn a_wrong_file_names_its_line_until_the_corrected_one_is_opened() {
 
 #[test]
 fn a_long_file_shows_its_progress_and_can_be_stopped() {
-    let mut controller = Browser { tick_ms: 10.0, ..Browser::default() }.open(Display::Page);
+    let mut controller = Browser::slow(10.0).open(Display::Page);
     controller.send(Command::Import("A B 1\nB A 1\n".repeat(100)));
     let first = controller.page().narration.headline().to_owned();
     assert!(first.starts_with("Playing the payments…"), "{first}");

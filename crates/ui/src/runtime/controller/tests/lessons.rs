@@ -64,7 +64,7 @@ fn an_action_leaves_the_lesson_and_ends_its_pause() {
 
 #[test]
 fn a_slow_machine_shows_the_bank_until_the_lesson_has_loaded() {
-    let mut controller = Browser { tick_ms: 100.0, ..Browser::default() }.open(Display::Page);
+    let mut controller = Browser::slow(100.0).open(Display::Page);
     controller.send(Command::Play(false));
     controller.open_lesson(TERMS, 0);
     assert!(controller.loading_progress().is_some());

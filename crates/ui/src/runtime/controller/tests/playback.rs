@@ -92,7 +92,7 @@ fn a_lesson_opens_at_auto_speed() {
 
 #[test]
 fn the_bank_stands_still_while_payments_are_played_and_goes_on_after_cancel() {
-    let mut controller = Browser { tick_ms: 10.0, ..Browser::default() }.open(Display::Page);
+    let mut controller = Browser::slow(10.0).open(Display::Page);
     controller.send(Command::Speed(REAL_TIME));
     controller.send(Command::Import("Alice Bob 1\nBob Alice 1\n".repeat(100)));
     let before = controller.now();

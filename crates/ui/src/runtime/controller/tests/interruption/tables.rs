@@ -78,8 +78,12 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("comparing the own bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),
     flow("a new version in Compare", &[COMPARE], &[NewVersion, Press("Go on")]),
     flow("a search", PAID, &[SEARCH, Press("Close")]),
-    flow("a file of payments", PAID, &[Do("drop payments", |tab| tab.controller.session.run.kind.is_own().then(|| Command::Import("A B 5".to_owned()))), PAY, Press("Keep this one")]),
-    flow("watching a file of payments", PAID, &[Do("drop payments", |tab| tab.controller.session.run.kind.is_own().then(|| Command::Import("A B 5".to_owned()))), Press("Watch it from the start")]),
+    flow("a file of payments", PAID, &[DROP_PAYMENTS, PAY, Press("Keep this one")]),
+    flow("watching a file of payments", PAID, &[DROP_PAYMENTS, Press("Watch it from the start")]),
+    flow("a slow file of payments", PAID, &[Slowly(&DROP_PAYMENTS), Wait(2), Press("Watch it from the start")]),
+    flow("cancelling a file of payments", PAID, &[Slowly(&DROP_PAYMENTS), Press("Cancel"), PAY, Settle]),
+    flow("a slow lesson", PAID, &[Slowly(&QUESTION), Wait(2), Press("Answer 1")]),
+    flow("cancelling a lesson", PAID, &[Slowly(&QUESTION), Press("Cancel"), PAY, Settle]),
     flow("a receipt", PAID, &[RECEIPT, Press("Close")]),
 ];
 
@@ -135,6 +139,10 @@ const BANKS: Move = Do("open Your banks", |tab| {
 
 const RECEIPT: Move = Do("drop a receipt", |tab| {
     tab.controller.screen.narrator.receipt.is_none().then(|| Command::Import("{}".to_owned()))
+});
+
+const DROP_PAYMENTS: Move = Do("drop payments", |tab| {
+    tab.controller.session.run.kind.is_own().then(|| Command::Import("A B 5".to_owned()))
 });
 
 const SEARCH: Move = Do("find a failure", |tab| {

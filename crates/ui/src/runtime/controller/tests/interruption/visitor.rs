@@ -5,6 +5,7 @@ use super::checks::{self, Memory};
 use super::tables::Flow;
 use crate::features::attacks::{Kind, SEQUENCE};
 use crate::model::command::Command;
+use crate::model::render_schedule::BLOCKING_MS;
 use std::fmt;
 
 /// One thing that a visitor does.
@@ -14,6 +15,8 @@ pub(super) enum Move {
     Press(&'static str),
     /// Uses a control elsewhere on the page. The function returns `None` if it is not there.
     Do(&'static str, fn(&Tab) -> Option<Command>),
+    /// Makes a move on so slow a computer that its loading lasts until the next frame.
+    Slowly(&'static Move),
     /// Repeats the last press at once, as on a page that has not been drawn since.
     Again,
     /// Presses *Next* until it offers this part, and waits for each result.
@@ -33,6 +36,7 @@ impl fmt::Display for Move {
         match self {
             Self::Press(label) => write!(f, "press “{label}”"),
             Self::Do(name, _) => f.write_str(name),
+            Self::Slowly(step) => write!(f, "{step}, slowly"),
             Self::UpTo(_) => f.write_str("follow Next"),
             Self::Again => f.write_str("press again"),
             Self::Wait(_) | Self::Settle => f.write_str("wait"),
@@ -111,6 +115,12 @@ impl Visitor {
                 self.press(command);
             }
             Move::Do(_, command) => self.press(command(&self.tab)?),
+            Move::Slowly(step) => {
+                self.tab.browser.tick_ms.set(BLOCKING_MS);
+                let made = self.try_move(*step);
+                self.tab.browser.tick_ms.set(0.0);
+                made?
+            }
             Move::Again => self.tab.send(last_press?),
             Move::UpTo(kind) => {
                 self.tab.follow(SEQUENCE.iter().position(|part| *part == kind)? as u32)
