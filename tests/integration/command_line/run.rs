@@ -121,3 +121,16 @@ fn evidence_without_signatures_names_the_setting() {
     let (code, printed) = result_in(&folder, &["run", "pay.txt", "--evidence", "proofs"]);
     assert!(code == Some(1) && printed.contains("on=signatures"), "{printed}");
 }
+
+#[test]
+fn a_run_says_which_invariant_is_undecided() {
+    let open = "Carol: transfer Bob 2 via S1\nBob: transfer Carol 2 via S1\n".repeat(8);
+    let printed = play(&format!(
+        "cluster servers=3 leader=S1 off=read-confirmation,check-quorum\n\
+         partition S1 | S2 S3\nrun 1s\nAlice: transfer Bob 1 via S2\nrun until Alice answered\n\
+         {open}Bob: balance via S1\nrun 100ms\n"
+    ));
+    let expected = "cannot tell: the checker of Linearizability reached its limits";
+    assert!(printed.contains(expected), "{printed}");
+    assert!(!play(PAYMENT).contains("cannot tell"));
+}

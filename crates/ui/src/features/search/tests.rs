@@ -3,7 +3,7 @@
 use super::*;
 use crate::features::timeline::Track;
 use crate::model::rerun::Rerun;
-use crate::testing::{act, new_simulation, run_ms};
+use crate::testing::{act, new_simulation, play, run_ms};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Action, Simulation, Trick};
 
@@ -84,6 +84,22 @@ fn steps_describe_consequences_and_skipped_actions() {
     let about = format!("Not possible now: {leader} is down.");
     assert_eq!((&view.steps[1].about, view.steps[1].is_skipped), (&about, true));
     assert_eq!(view.heading, "The same actions, but one was skipped");
+}
+
+#[test]
+fn an_undecided_invariant_is_not_said_to_hold_with_the_rule_on() {
+    let open = "Carol: transfer Bob 2 via S1; Bob: transfer Carol 2 via S1; ".repeat(8);
+    let bank = play(&format!(
+        "cluster servers=3 leader=S1 off=read-confirmation,check-quorum; partition S1 | S2 S3; \
+         run 1s; Alice: transfer Bob 1 via S2; run until Alice answered; \
+         {open}Bob: balance via S1; run 100ms"
+    ));
+    let run = bank.shown().to_run();
+    let mut again = Rerun::new(&run, run.config.rules, run.until).unwrap();
+    while !again.advance() {}
+    let view = Search::new(without(&[Rule::StepDown]), 0).view_of_retry(&again);
+    let expected = "With the rule on, no violation is found, but Linearizability is undecided.";
+    assert_eq!(view.headline, expected);
 }
 
 #[test]
