@@ -8,7 +8,7 @@ pub(crate) mod further_reading;
 pub(crate) mod hand_in;
 pub(crate) mod holds;
 pub mod queries;
-pub(crate) mod render_schedule;
+pub mod render_schedule;
 pub(crate) mod rerun;
 pub(crate) mod script_state;
 pub mod selection;

@@ -11,7 +11,10 @@
 
 /// The time for which work that the user waits for may block the page. A shorter slice would leave the
 /// processor idle for much of each frame.
-pub(crate) const BLOCKING_MS: f64 = 50.0;
+pub const BLOCKING_MS: f64 = 50.0;
+
+/// The time within which the browser shows what was drawn, if nothing keeps it busy.
+pub const FRAME_MS: u32 = 17;
 
 /// The interval between rounds of refreshing during playback.
 pub(crate) const REFRESH_MS: f64 = 100.0;

@@ -19,6 +19,7 @@ use log::Tab;
 use player::Player;
 use raftbank_log_worker::{Failure, Reply};
 use raftbank_logs::Analysis;
+use raftbank_ui::model::render_schedule::FRAME_MS;
 use raftbank_ui::model::selection::Pane;
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::address::Display;
@@ -93,6 +94,8 @@ pub(crate) enum Message {
     Add(Vec<File>),
     Reword(wording::Edit),
     Worker(WorkerMessage),
+    /// Shows the result that the worker has delivered.
+    Draw,
     Cancel,
     Close,
     NotStored,
@@ -216,7 +219,16 @@ impl Component for LogViewer {
             Message::Worker(WorkerMessage::Progress(done)) => {
                 self.reading.iter_mut().for_each(|reading| reading.done = Some(done));
             }
-            Message::Worker(WorkerMessage::Done(result)) => self.finish(result),
+            Message::Worker(WorkerMessage::Done(result)) => {
+                self.finish(result);
+                // Indexing a long log takes as long as drawing it, so each gets a frame of its own.
+                link.send_future(async {
+                    TimeoutFuture::new(FRAME_MS).await;
+                    Message::Draw
+                });
+                return false;
+            }
+            Message::Draw => {}
             Message::Cancel => self.reading = None,
             Message::Close => {
                 self.player.pause();

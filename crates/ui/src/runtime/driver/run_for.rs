@@ -1,13 +1,11 @@
 //! Advances or rewinds virtual time on request, for `window.raftbank.run` and `seek`.
 
 use super::{Driver, Runtime};
+use crate::model::render_schedule::FRAME_MS;
 use crate::runtime::controller::TOP_SPEED_WORK_MS;
 use gloo_timers::future::TimeoutFuture;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::history::Moment;
-
-/// The time within which the browser shows what was drawn, if nothing keeps it busy.
-const FRAME_MS: u32 = 17;
 
 impl Runtime {
     /// Waits for a seek or a change of bank to finish, and returns the time that is shown then.

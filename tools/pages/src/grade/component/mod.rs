@@ -15,6 +15,7 @@ use js_sys::{Date, Promise};
 use raftbank_grade::{Entry, QuestionTally, Row, Table};
 use raftbank_input::Fragment;
 use raftbank_text::{list, plural};
+use raftbank_ui::model::render_schedule::BLOCKING_MS;
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::address::{self, GRADE};
 use raftbank_ui::platform::browser;
@@ -28,14 +29,12 @@ use yew::prelude::*;
 const ADD_FOLDER: &str =
     "If another student sent the same, add the folder or the ZIP file instead.";
 
-/// The time for which grading may block the page.
-const SLICE_MS: f64 = 50.0;
-/// The same in a hidden tab, where the browser runs only one timer a second.
+/// The length of a slice of grading in a hidden tab, where the browser runs only one timer a second.
 const HIDDEN_SLICE_MS: f64 = 500.0;
 /// The number of the grader's steps between two looks at the clock.
 const STEPS_AT_ONCE: u64 = 500;
-/// The least time between two updates of the table during grading.
-const REDRAW_INTERVAL_MS: f64 = 250.0;
+/// The least time between two updates of the table during grading. Most classes are drawn only once.
+const REDRAW_INTERVAL_MS: f64 = 1000.0;
 /// An update goes through the whole class. So grading gets this many times as long before the next.
 const GRADING_PER_UPDATE: f64 = 20.0;
 /// The number of rows by which the table grows in one redraw, because a row takes a millisecond.
@@ -167,7 +166,8 @@ impl GradePage {
 
     fn start_grading(&mut self, link: &Scope<Self>) {
         self.results = Results::of(self.shown());
-        self.rows_drawn = self.rows_drawn.min(self.results.rows.len()).max(ROWS_PER_REDRAW);
+        self.rows_drawn = self.rows_drawn.min(self.results.rows.len());
+        self.grow_table();
         self.schedule_slice(link);
     }
 
@@ -179,7 +179,7 @@ impl GradePage {
     /// Grades for one time slice, and returns whether the page must be redrawn.
     fn grade(&mut self, link: &Scope<Self>) -> bool {
         let is_hidden = browser::window().document().is_some_and(|document| document.hidden());
-        let end_ms = Date::now() + if is_hidden { HIDDEN_SLICE_MS } else { SLICE_MS };
+        let end_ms = Date::now() + if is_hidden { HIDDEN_SLICE_MS } else { BLOCKING_MS };
         let class = &mut self.shown().class;
         let (is_finished, wanted) = loop {
             let is_finished = class.advance(STEPS_AT_ONCE);
@@ -201,9 +201,8 @@ impl GradePage {
             && (is_finished || Date::now() >= self.results.expires_at_ms);
         if is_due {
             self.results = Results::of(self.shown());
-            return true;
         }
-        self.grow_table()
+        self.grow_table() || is_due
     }
 
     /// Returns whether graded rows have yet to be drawn.
@@ -244,10 +243,11 @@ impl Component for GradePage {
             next_slice: None,
             notice: None,
             rows_shown: ROWS_AT_ONCE,
-            rows_drawn: ROWS_PER_REDRAW,
+            rows_drawn: 0,
             field: NodeRef::default(),
             _listeners: Listeners::new(context.link()),
         };
+        page.grow_table();
         page.schedule_slice(context.link());
         page
     }

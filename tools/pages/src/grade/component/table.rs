@@ -20,7 +20,7 @@ pub(super) fn class(
     rows_shown: usize,
     link: &Scope<GradePage>,
 ) -> Html {
-    if results.rows.is_empty() {
+    if results.rows.is_empty() || rows_drawn == 0 {
         return Html::default();
     }
 
