@@ -111,6 +111,7 @@ pub(crate) enum Message {
     Undo,
     Download,
     ShowMore,
+    ShowProgress,
     Grade,
     /// The texts that the grader wanted, or `None` if the download failed.
     Fetched(Option<Vec<(&'static Entry, Option<String>)>>),
@@ -172,11 +173,15 @@ impl GradePage {
     }
 
     fn schedule_slice(&mut self, link: &Scope<Self>) {
-        let link = link.clone();
-        self.next_slice = Some(Timeout::new(0, move || link.send_message(Message::Grade)));
+        self.schedule(link, Message::Grade);
     }
 
-    /// Grades for one time slice, and returns whether the page must be redrawn.
+    fn schedule(&mut self, link: &Scope<Self>, message: Message) {
+        let link = link.clone();
+        self.next_slice = Some(Timeout::new(0, move || link.send_message(message)));
+    }
+
+    /// Grades for one time slice, and returns whether that has completed the results.
     fn grade(&mut self, link: &Scope<Self>) -> bool {
         let is_hidden = browser::window().document().is_some_and(|document| document.hidden());
         let end_ms = Date::now() + if is_hidden { HIDDEN_SLICE_MS } else { BLOCKING_MS };
@@ -192,17 +197,18 @@ impl GradePage {
         // The texts are one download, so grading waits for it, and after a failure for *Try again*.
         let is_paused = is_finished || !wanted.is_empty();
         if !is_paused {
-            self.schedule_slice(link);
+            let is_due = !is_hidden && Date::now() >= self.results.expires_at_ms;
+            self.schedule(link, if is_due { Message::ShowProgress } else { Message::Grade });
         } else if !is_finished && self.lessons != Lessons::Fetching {
             self.lessons = Lessons::Fetching;
             link.send_future(async move { Message::Fetched(fetch(wanted).await) });
         }
-        let is_due = !self.results.is_complete()
-            && (is_finished || Date::now() >= self.results.expires_at_ms);
-        if is_due {
+        let has_completed = is_finished && !self.results.is_complete();
+        if has_completed {
             self.results = Results::of(self.shown());
+            self.rows_drawn = self.rows_drawn.max(ROWS_PER_REDRAW);
         }
-        self.grow_table() || is_due
+        has_completed
     }
 
     /// Returns whether graded rows have yet to be drawn.
@@ -211,13 +217,11 @@ impl GradePage {
         self.rows_drawn < self.rows_shown.min(rows.len()).min(*done)
     }
 
-    /// Adds some rows to the table if it is behind, and returns whether it has.
-    fn grow_table(&mut self) -> bool {
-        let is_behind = self.is_table_behind();
-        if is_behind {
+    /// Adds some rows to the table if it is behind.
+    fn grow_table(&mut self) {
+        if self.is_table_behind() {
             self.rows_drawn += ROWS_PER_REDRAW;
         }
-        is_behind
     }
 
     fn supply(&mut self, texts: &[(&'static Entry, Option<String>)]) {
@@ -304,6 +308,16 @@ impl Component for GradePage {
                 self.notice = has_failed.then(|| "The browser refused the download.".to_owned());
             }
             Message::ShowMore => self.rows_shown += ROWS_AT_ONCE,
+
+            // Drawing many rows takes most of a frame, so such a frame grades nothing.
+            Message::ShowProgress => {
+                self.results = Results::of(self.shown());
+                self.schedule_slice(link);
+            }
+            Message::Grade if self.is_table_behind() => {
+                self.grow_table();
+                self.schedule_slice(link);
+            }
             Message::Grade => return self.grade(link),
             Message::Fetched(Some(texts)) => {
                 self.lessons = Lessons::Idle;
