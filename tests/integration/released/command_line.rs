@@ -270,6 +270,9 @@ fn lessons_in_the_syntax_of_a_release_play() {
         ("21ce56d3", "lesson.txt"),
         ("21ce56d3", "challenge.txt"),
         ("21ce56d3", "check/leader_crash.txt"),
+        ("ecdc76fc", "lesson.txt"),
+        ("ecdc76fc", "challenge_actions.txt"),
+        ("ecdc76fc", "challenge_leader.txt"),
     ] {
         run(release, &["run", file]);
     }
