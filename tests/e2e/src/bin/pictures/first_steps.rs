@@ -17,7 +17,7 @@ const BYTES_MAX: usize = 2_000_000;
 const MOTION_MS: usize = 80;
 const PRESS_MS: u16 = 350;
 
-/// The time that each word of the guide stays.
+/// The time that each word of the guide's headline stays. A README is skimmed, so the reason gets none.
 const WORD_MS: usize = 230;
 
 /// The virtual time between two looks at the sidebar, and the longest that one press may take.
@@ -36,9 +36,7 @@ const PRESS: &str = "
 const IS_BUSY: &str =
     "return /^Next(: Continue)?$/.test(document.querySelector('.next-attack button').textContent)";
 
-const EXPLANATION: &str = "
-    return [...document.querySelectorAll('aside :is(.headline, .headline-reason)')]
-        .map((part) => part.textContent).join(' ')";
+const HEADLINE: &str = "return document.querySelector('aside .headline').textContent";
 
 /// A screenshot, and the time for which it is shown.
 struct Shot {
@@ -63,7 +61,7 @@ pub(crate) async fn film(page: &Page) -> Result<(), Box<dyn Error>> {
     })
     .await;
     let mut shots = vec![Shot::take(page, 0).await];
-    give_time_to_read(&explanation(page).await, &mut shots);
+    give_time_to_read(&headline(page).await, &mut shots);
     for stride_ms in STRIDES_MS {
         page.run(OUTLINE, vec![json!("3px solid var(--ink)")]).await;
         shots.push(Shot::take(page, PRESS_MS).await);
@@ -85,14 +83,14 @@ pub(crate) async fn film(page: &Page) -> Result<(), Box<dyn Error>> {
 }
 
 /// Films until *Next* has another offer. There is a frame every `stride_ms`, and one for each new
-/// sentence of the guide.
+/// headline of the guide.
 async fn follow(page: &Page, stride_ms: u32, shots: &mut Vec<Shot>) -> Result<(), Box<dyn Error>> {
-    let mut shown = explanation(page).await;
+    let mut shown = headline(page).await;
     let mut first_shot = shots.len();
     shots.push(Shot::take(page, 0).await);
     for elapsed_ms in (0..PRESS_MS_MAX).step_by(SLICE_MS as usize) {
         pass(page, SLICE_MS).await;
-        let text = explanation(page).await;
+        let text = headline(page).await;
         let is_new = text != shown;
         if is_new {
             give_time_to_read(&shown, &mut shots[first_shot..]);
@@ -110,8 +108,8 @@ async fn follow(page: &Page, stride_ms: u32, shots: &mut Vec<Shot>) -> Result<()
     Err(format!("Next had no result within {PRESS_MS_MAX} ms").into())
 }
 
-async fn explanation(page: &Page) -> String {
-    page.run(EXPLANATION, vec![]).await.as_str().unwrap_or_default().to_owned()
+async fn headline(page: &Page) -> String {
+    page.run(HEADLINE, vec![]).await.as_str().unwrap_or_default().to_owned()
 }
 
 /// Shares the time that a text needs among the shots that show it.
