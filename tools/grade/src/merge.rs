@@ -120,14 +120,16 @@ fn is_of_one_student<'a>(
     {
         return false;
     }
+    if !copies.are_senders_own(&rows, parts.iter().flat_map(|part| &part.link)) {
+        return false;
+    }
     let is_personal = match folder {
         Some(folder) => rows.iter().any(|row| folder.is_personal(&row.name)),
         None => parts.iter().all(|part| part.has_one_author),
     };
     if is_personal {
         // An unreadable link has no name, and is taken for the author's.
-        return are_equal(parts.iter().filter_map(|part| part.student()))
-            && copies.are_senders_own(&rows, parts.iter().flat_map(|part| &part.link));
+        return are_equal(parts.iter().filter_map(|part| part.student()));
     }
 
     // A group may have namesakes, and an unreadable link may be any member's.

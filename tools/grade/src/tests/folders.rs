@@ -237,6 +237,14 @@ fn a_sender_does_not_get_the_marks_of_a_link_that_a_namesake_has_sent() {
     for (class, expected) in [
         (graded(&(mail(1, &format!("{own}\n{other}")) + &mail(2, &other))), ["", "", ""]),
         (class_of(&[(&first, &own), (&second, &other), (&namesakes, &other)]), ["", "", "2"]),
+        (
+            class_of(&[
+                ("submission_91001/a", &own),
+                ("submission_91001/b", &other),
+                ("submission_91002/a", &other),
+            ]),
+            ["", "", ""],
+        ),
     ] {
         assert_eq!(accounts(&class), expected, "{}", class.csv());
         assert_eq!(class.rows()[0].summary(), "0 of 1 right");
