@@ -81,6 +81,12 @@ fn a_dump_neither_hides_a_violation_nor_makes_one() {
 }
 
 #[test]
+fn a_short_list_that_is_read_whole_hits_no_limit() {
+    let line = "S1 T2 applies entries [ApplyMsg { index: 1, command: 5 }]";
+    assert_eq!(analyze(&format!("{LEADS}{line}")).outcome, Outcome::Holds);
+}
+
+#[test]
 fn a_long_line_that_can_prove_nothing_hits_no_limit() {
     let line = format!("S1 T2 has {}", "{1 100} ".repeat(500));
     assert_eq!(analyze(&format!("{LEADS}{line}")).outcome, Outcome::Holds);

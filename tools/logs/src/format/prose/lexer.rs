@@ -316,20 +316,23 @@ impl<'a> Lexer<'a> {
         let Some(OpenList { start, is_log, records }) = self.lists.pop() else { return };
         // A single record may be a message, as in `reply[&{1 true}]`.
         let has_entries = records >= if is_log { 1 } else { 2 };
-        let tokens_max = if has_entries { 0 } else { MAX_LIST_TOKENS };
-        if self.tokens.len().saturating_sub(start) <= tokens_max {
+        let length = self.tokens.len().saturating_sub(start);
+        let is_long = length > MAX_LIST_TOKENS;
+        if !is_long && (!has_entries || length == 0) {
             return;
         }
-        self.is_cut |= self.tokens[start..].iter().any(Token::may_be_evidence);
 
         // The start of the list may be part of the statement: the speaker in `[S1 T2 …] wins`, or
         // the entry in `applies [{index: 4, …}, …]`.
         let before = || self.tokens[..start].iter().take(MAX_TOKENS).map(|token| token.word);
         let may_be_header = !(is_log && has_entries) && !before().any(is_verb);
-        if may_be_header || before().any(|word| word == Word::Apply) {
-            if self.tokens.len() - start > MAX_LIST_TOKENS {
-                self.tokens.truncate(start + MAX_LIST_TOKENS / 2);
-            }
+        let keeps_start = may_be_header || before().any(|word| word == Word::Apply);
+        if keeps_start && !is_long {
+            return;
+        }
+        self.is_cut |= self.tokens[start..].iter().any(Token::may_be_evidence);
+        if keeps_start {
+            self.tokens.truncate(start + MAX_LIST_TOKENS / 2);
         } else {
             self.tokens.truncate(start + 1);
             self.tokens[start].word = Word::Opaque;
