@@ -68,6 +68,11 @@ fn a_dump_neither_hides_a_violation_nor_makes_one() {
     let unlabelled = "S2 became leader in term 2 with [{Term:0 Command:0} {Term:1 Command:5}]";
     assert_eq!(analyze(&format!("{LEADS}{unlabelled}")).outcome, Outcome::Broken);
 
+    for speaker in ["S2", "server 2"] {
+        let line = format!("{speaker} [{{Term:0 Cmd:0}} {{Term:1 Cmd:5}}] became leader in term 2");
+        assert_eq!(analyze(&format!("{LEADS}{line}")).outcome, Outcome::Broken, "{line}");
+    }
+
     let in_header = format!("{LEADS}[S2 T2 {}] became leader", "x ".repeat(40));
     assert_eq!(analyze(&in_header).outcome, Outcome::Broken);
 

@@ -325,7 +325,9 @@ impl<'a> Lexer<'a> {
         // The start of the list may be part of the statement: the speaker in `[S1 T2 …] wins`, or
         // the entry in `applies [{index: 4, …}, …]`.
         let before = || self.tokens[..start].iter().take(MAX_TOKENS).map(|token| token.word);
-        let may_be_header = !(is_log && has_entries) && !before().any(is_verb);
+        let has_speaker = || before().any(|word| matches!(word, Word::Server(_) | Word::Noun(_)));
+        let is_log_dump = has_entries && (is_log || has_speaker());
+        let may_be_header = !is_log_dump && !before().any(is_verb);
         let keeps_start = may_be_header || before().any(|word| word == Word::Apply);
         if keeps_start && !is_long {
             return;
