@@ -8,8 +8,8 @@ use crate::files::temporary_folder;
 use std::path::PathBuf;
 use tempfile::TempDir;
 
-/// The commit of release 0.8.0.
-pub(super) const LAST_RELEASE: &str = "ecdc76fce035d9f09fca634c98cdacb8fe7f6dc8";
+/// The commit of release 0.9.0.
+pub(super) const LAST_RELEASE: &str = "d0325c0d7e4e38c5b4e7bd51a399c0da5a630dfe";
 
 /// Fails unless the clone has a release's commit. The error says whether git can fetch it.
 pub(super) fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> {
