@@ -267,9 +267,14 @@ impl LessonBuilder {
 
     pub(super) fn set_goal(&mut self, line: usize, goal: &Goal, at: &Simulation, past: &Past) {
         let from = Moment::of(at);
-        // The number of actions in the solution is known only at the end of the run.
-        let challenge =
-            Challenge { goal: goal.clone(), from, past: past.for_attempt(), actions: 0 };
+        // The last two fields are filled in at the end of the run.
+        let challenge = Challenge {
+            goal: goal.clone(),
+            from,
+            past: past.for_attempt(),
+            actions: 0,
+            was_set_on_its_engine: false,
+        };
         self.challenge = Some((line, challenge));
     }
 
@@ -318,7 +323,8 @@ impl LessonBuilder {
         let end = Moment::of(simulation);
         let challenge = self.challenge.map(|(_, challenge)| {
             let actions = end.actions - challenge.from.actions;
-            Challenge { actions, ..challenge }
+            let revision = simulation.world().config().rules.revision;
+            Challenge { actions, was_set_on_its_engine: scenario.was_set_on(revision), ..challenge }
         });
         let summary = Some(scenario.claim.as_str()).filter(|comment| !comment.is_empty());
         let mut steps = self.steps;

@@ -72,6 +72,7 @@ mod pointer;
 mod preparation;
 mod prepared;
 pub mod prose;
+mod recheck;
 mod regrading;
 #[cfg(test)]
 mod repair_tests;

@@ -109,6 +109,8 @@ pub struct Challenge {
     pub past: Past,
     /// The number of actions in the reference solution.
     pub actions: usize,
+    /// Whether the challenge is known to have been set on the engine revision of its run.
+    pub(super) was_set_on_its_engine: bool,
 }
 
 /// A played scenario, ready to be shown.

@@ -13,11 +13,8 @@
 //! The revision only replays the moves. Today's rules judge them: what `forbid` covers, and what
 //! the goal's condition means, are the same on every revision.
 //!
-//! # Caveats
-//!
-//! Nothing tells an honest old solution from a new one that names an old revision. Both get that
-//! revision's servers, with their bugs, unless the `cluster` says `revision=`. So a grade names an
-//! older revision on which it was earned.
+//! Nothing tells an honest old solution from a new one that names an old revision. So `recheck`
+//! refuses a win that needs an old bug, unless the challenge is known to have been set on that revision.
 
 use super::{PreparedLesson, Scenario, Statement, SubmissionError};
 use raftbank_bank::base::Revision;

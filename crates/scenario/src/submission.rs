@@ -8,6 +8,7 @@
 //! - A grade does not prove who found the solution: anybody can forward a link.
 //! - The actions fit one exact run. If the challenge's set-up changes, they no longer replay.
 
+use super::recheck::Recheck;
 use super::revisions::{self, FIRST_GRADED, LAST_UNNAMED};
 use super::{Attempt, Moment, Outcome, Past, Playback};
 use raftbank_bank::base::{Revision, Span, Time, json, quote};
@@ -138,6 +139,8 @@ pub struct Grading {
     past: Past,
     /// A sentence about the first action that the challenge does not allow.
     violation: Option<String>,
+    /// The time of a win on an older engine, and the check that decides whether it counts.
+    recheck: Option<(Time, Box<Recheck>)>,
 }
 
 impl Grading {
@@ -210,6 +213,7 @@ impl Grading {
             is_replayed: false,
             violation: unfair.or_else(|| attempt.clone().count(actions)),
             attempt,
+            recheck: None,
             past: set_up.map(|set_up| set_up.past.clone()).unwrap_or_default(),
             playback,
         })
@@ -219,8 +223,8 @@ impl Grading {
     pub fn advance(&mut self, steps: u64) -> Result<Option<Grade>, SubmissionError> {
         for _ in 0..steps {
             let Some(result) = self.advance_once()? else { continue };
-            let run = self.simulation().to_run();
-            let end = Moment::of(self.simulation());
+            let run = self.replay.simulation().to_run();
+            let end = Moment::of(self.replay.simulation());
             let playback = Playback { run, end, ..Playback::clone(&self.playback) };
             return Ok(Some(Grade { result, playback }));
         }
@@ -229,6 +233,10 @@ impl Grading {
 
     /// Advances by one step or action. Returns [`Grade::result`] once it is decided.
     pub fn advance_once(&mut self) -> Result<Option<Result<Time, String>>, SubmissionError> {
+        if let Some((at, recheck)) = &mut self.recheck {
+            let (at, wins_today) = (*at, recheck.advance_once());
+            return Ok(wins_today.map(|wins| if wins { Ok(at) } else { Err(self.only_then()) }));
+        }
         let result = match (self.turn()?, self.attempt.outcome()) {
             (Some(impossible), _) => Err(impossible),
             (None, Outcome::Open) => return Ok(None),
@@ -236,17 +244,40 @@ impl Grading {
             (None, Outcome::Failed(why)) => Err(why.clone()),
         };
         // A forbidden action overrides whatever the replay has come to.
-        Ok(Some(self.violation.clone().map_or(result, Err)))
+        Ok(match self.violation.clone().map_or(result, Err) {
+            Ok(at) => self.accept_win(at),
+            unsolved => Some(unsolved),
+        })
+    }
+
+    /// Returns the result of a win, unless that has to be checked on today's engine first.
+    fn accept_win(&mut self, at: Time) -> Option<Result<Time, String>> {
+        let challenge = self.playback.challenge.as_ref().expect("grading began with a challenge");
+        let won = self.replay.simulation().to_run();
+        if !Recheck::is_needed(challenge, &won) {
+            return Some(Ok(at));
+        }
+        self.recheck = Recheck::begin(challenge, won).map(|recheck| (at, Box::new(recheck)));
+        self.recheck.is_none().then(|| Err(self.only_then()))
+    }
+
+    /// Says why a win on an older engine does not count.
+    fn only_then(&self) -> String {
+        format!(
+            "These moves win only on the older engine revision {}. Nothing shows that the challenge \
+             was set on it.",
+            self.playback.run.config.rules.revision
+        )
     }
 
     /// Estimates the fraction that has been graded, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        (self.simulation().world().now().0 as f64 / self.deadline.0.max(1) as f64).min(1.0)
+        (self.replay.simulation().world().now().0 as f64 / self.deadline.0.max(1) as f64).min(1.0)
     }
 
-    /// Returns the simulation as far as it has been graded.
+    /// Returns the simulation that is being stepped.
     pub fn simulation(&self) -> &Simulation {
-        self.replay.simulation()
+        self.recheck.as_ref().map_or(self.replay.simulation(), |(_, recheck)| recheck.simulation())
     }
 
     /// Makes one simulation step or takes one action. Returns a sentence if the submission cannot

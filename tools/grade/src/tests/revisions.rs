@@ -6,6 +6,7 @@ use crate::{Mark, Verdict, review};
 use raftbank_bank::base::{Revision, Span};
 use raftbank_scenario::library::{Chapter, LOSE_MONEY};
 use raftbank_scenario::{Grading, parse_action};
+use std::assert_matches;
 use test_effort::effort;
 
 /// A solution of `two_leaders` from revision 4, which does not fit revision 5.
@@ -188,6 +189,43 @@ fn a_solution_on_an_older_engine_keeps_its_mark_and_says_so() {
     assert!(summary.ends_with(" s on the older engine revision 7"), "{summary}");
     let csv = class(&text).csv();
     assert!(csv.contains(",\"solved\",") && csv.ends_with(": revision 7\"\n"), "{csv}");
+}
+
+/// Up to revision 2, an unsafe repair lets `heal` make S2 a learner.
+const REPAIR_BUG: &str = include_str!("../../../../tests/data/grade/repair_bug_of_revision_2.txt");
+
+#[test]
+fn a_bug_of_an_older_engine_wins_only_a_challenge_that_was_set_on_it() {
+    let named = moves(REPAIR_BUG, 2, &["heal"]);
+    let only_then = Verdict::NotSolved(
+        "These moves win only on the older engine revision 2. Nothing shows that the challenge was \
+         set on it."
+            .to_owned(),
+    );
+    assert_eq!(verdict(REPAIR_BUG, &named), only_then);
+    assert_matches!(verdict(REPAIR_BUG, &without_revision(&named, 2)), Verdict::NotSolved(_));
+    assert_matches!(verdict(&pinned(REPAIR_BUG, 2), &named), Verdict::Solved(_));
+
+    // A lesson keeps its column if only a comment changes, so that is no proof.
+    let edited = REPAIR_BUG.replace("=4\n", "=4 # revision=2\n");
+    assert_eq!(verdict(&edited, &named), only_then);
+}
+
+#[test]
+fn an_old_win_that_needs_no_bug_keeps_its_mark() {
+    let members = challenge("members S1-S2 within 5s", "members S1-S2\nrun 2s");
+    let stop = challenge("S2 leads or S3 leads within 5s", "stop S1\nrun 2s");
+    let signed = stop.replace("seed=3", "seed=3 on=signatures");
+    for text in [REPAIR_BUG, &members, &stop, &signed] {
+        for revision in 2..Revision::CURRENT.0 {
+            let solution = generated(&played(&pinned(text, revision)), &[], Span::ZERO).unwrap();
+            assert_matches!(
+                verdict(text, &solution.to_json()),
+                Verdict::Solved(_),
+                "{revision} {text}"
+            );
+        }
+    }
 }
 
 #[test]

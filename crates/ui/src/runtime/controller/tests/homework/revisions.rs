@@ -59,6 +59,15 @@ fn old_work_on_a_teachers_lesson_has_its_own_answers_and_its_own_start() {
 }
 
 #[test]
+fn a_bug_of_an_engine_that_the_link_has_chosen_solves_nothing() {
+    let text = include_str!("../../../../../../../tests/data/grade/repair_bug_of_revision_2.txt");
+    let heal = r#"{"version":1,"revision":2,"actions":[{"at":5301801,"after_steps":400,"action":"heal"}]}"#;
+    let controller = opened(text, Start::Solution(Submission::from_json(heal).unwrap(), None));
+    let why = controller.player().grade().unwrap().result.clone().unwrap_err();
+    assert!(why.contains("only on the older engine revision 2"), "{why}");
+}
+
+#[test]
 fn a_stored_solution_is_handed_in_with_the_revision_that_it_has() {
     let unnamed = Submission::from_json(OF_REVISION_4).unwrap();
     for solution in [unnamed.clone().with_revision(Revision(999)), unnamed] {
