@@ -40,8 +40,8 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
         name       lesson             result                                  core path                 link    notes
         Alice      who_may_lead       1 of 2 right: right, wrong              12 of 13 lessons missing  link 1
         Bob  [2J   who_may_lead       1 of 2 right: skipped, right            12 of 13 lessons missing  link 2
-        Carol      unseat_the_leader  solved at 0.773 s                       13 of 13 lessons missing  link 3  same name as link 4 (together solved at 0.773 s; core path: 13 of 13 lessons missing)
-        Carol      unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  link 4  same name as link 3 (together solved at 0.773 s; core path: 13 of 13 lessons missing)
+        Carol      unseat_the_leader  solved at 0.773 s                       13 of 13 lessons missing  link 3  same name as link 4 (each counts alone, since they may be two students)
+        Carol      unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  link 4  same name as link 3 (each counts alone, since they may be two students)
         (no name)                     cannot be read: a part of it is missing or altered. Some programs cut long addresses. Ask for the whole link again                            link 5
         (no name)                     cannot be read: it is a lesson's address, with neither answers nor a solution. Ask for the whole link from 'Hand in your answers'                            link 6
         Dave                          cannot be read: it answers the questions of another version of the lesson                            link 7
@@ -126,7 +126,9 @@ fn a_forms_export_from_excel_keeps_its_columns_and_names_the_guessed_encoding() 
     let output = raftbank(&["grade", file.path().to_str().unwrap()]);
     let words = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
     let row = "Ada 24 lessons 21 of 21 right; 11 of 11 challenges solved Zoë";
-    assert!(words.contains(row) && words.contains("it has no link Bob"), "{words}");
+    assert!(words.contains(row), "{words}");
+    let error = "it has no link. The file is not in UTF-8, and was read as windows-1252.";
+    assert!(words.contains(error) && words.contains("UTF-8. Bob"), "{words}");
     let notes = text(&output.stderr);
     assert!(notes.contains("line 1 has no link"), "{notes}");
     assert_eq!(output.status.code(), Some(1));

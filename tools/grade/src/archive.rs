@@ -7,7 +7,7 @@ use crate::folders::SEPARATORS;
 use crate::row::one_line;
 use crate::zip_entry::Name;
 use crate::{DecodeError, zip_entry};
-use raftbank_input::InputError;
+use raftbank_input::{CodePage, InputError};
 use rawzip::{ZipArchive, ZipSliceArchive};
 use std::io::{self, Read};
 
@@ -38,14 +38,16 @@ const SYSTEM_NAMES: [&str; 11] = [
     "archive_browser.html",
 ];
 
-/// A file whose text is ready for [`Class::add`](crate::Class::add).
+/// A file whose text is ready for [`Class::add_file`](crate::Class::add_file).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextFile {
     /// Its name, after those of the ZIP files and folders around it.
     pub path: String,
     pub text: Result<String, DecodeError>,
+    /// The encoding that was taken for its text, unless that is Unicode.
+    pub code_page: Option<CodePage>,
     /// A sentence for the user, if its name may be garbled or its text incomplete.
-    pub note: Option<&'static str>,
+    pub note: Option<String>,
 }
 
 /// Decodes the files in a ZIP file, in the order of their paths, or else the file itself. A ZIP
@@ -87,9 +89,10 @@ impl Unpacker {
     fn add(&mut self, path: &str, bytes: &[u8], depth: usize) -> Result<(), LimitExceeded> {
         if Kind::of(bytes) != Kind::Zip || depth == DEPTH_MAX {
             match file::extract(bytes) {
-                Ok(Extract { text, note }) => {
+                Ok(Extract { text, code_page, note }) => {
                     self.text_bytes += text.len();
-                    self.files.push(TextFile { path: path.to_owned(), text: Ok(text), note });
+                    let (path, note) = (path.to_owned(), note.map(str::to_owned));
+                    self.files.push(TextFile { path, text: Ok(text), code_page, note });
                 }
                 Err(DecodeError::TooMuchText) => {
                     self.text_bytes += raftbank_input::MAX_BYTES + 1;
@@ -134,8 +137,14 @@ impl Unpacker {
             Ok(bytes) => self.add(&path, &bytes, depth + 1)?,
             Err(error) => self.add_unreadable(&path, DecodeError::Archive(error.to_string())),
         }
-        for file in &mut self.files[first..] {
-            file.note = file.note.or(name.note);
+        for file in self.files[first..].iter_mut().filter(|file| file.note.is_none()) {
+            file.note = name.code_page.map(|code_page| {
+                format!(
+                    "Its name is not in Unicode, and was read as {}, which is a guess. If it looks \
+                     wrong, unpack the ZIP file, and add the folder.",
+                    code_page.name()
+                )
+            });
         }
         if self.text_bytes > UNPACKED_BYTES_MAX || self.files.len() > FILES_MAX {
             return Err(LimitExceeded);
@@ -144,7 +153,12 @@ impl Unpacker {
     }
 
     fn add_unreadable(&mut self, path: &str, why: DecodeError) {
-        self.files.push(TextFile { path: path.to_owned(), text: Err(why), note: None });
+        self.files.push(TextFile {
+            path: path.to_owned(),
+            text: Err(why),
+            code_page: None,
+            note: None,
+        });
     }
 }
 
@@ -165,8 +179,7 @@ fn submitted<'a>(
     if (records.len() as u64) < archive.entries_hint() {
         return Err(damaged());
     }
-    let mut entries: Vec<_> =
-        records.into_iter().map(|record| (zip_entry::name(&record), record)).collect();
+    let mut entries: Vec<_> = zip_entry::names(&records).into_iter().zip(records).collect();
     if entries.iter().any(|(name, _)| DOCUMENT_ENTRIES.contains(&&*name.path)) {
         return Err(DecodeError::Zip);
     }

@@ -3,7 +3,7 @@
 use crate::lessons::{Lessons, Pending};
 use crate::link_row::LinkRow;
 use crate::marking::Marking;
-use crate::merge;
+use crate::merge::{self, MergedRow};
 use crate::read::{self, Found};
 use crate::row::one_line;
 use crate::work::Link;
@@ -11,6 +11,7 @@ use crate::{
     Entry, GradeError, GradedLesson, QuestionTally, Row, State, Table, Verdict, cost, names,
     platform, questions, repeats, sheet,
 };
+use raftbank_input::CodePage;
 use std::collections::VecDeque;
 
 /// The work that a link gets before the next one has its turn.
@@ -48,18 +49,29 @@ impl Class {
         }
         let first = self.links.len();
         for (submission, found) in reading.found {
-            let Found { line, link, cells, has_one_author, is_quoted, unread_attachments, .. } =
-                found;
+            let Found { line, link, cells, is_quoted, unread_attachments, .. } = found;
             let added = self.push(&format!("{source}:{line}"), link.map_err(|why| why.to_string()));
             // Without a sender, there is nobody whom a quoted link could be mistaken for.
             added.is_quoted = is_quoted && !cells.is_empty();
             added.row.cells = cells;
             added.submission = first + submission;
-            added.has_one_author = has_one_author;
             added.unread_attachments = unread_attachments;
         }
         let remarks = reading.remarks.iter().map(|remark| one_line(&format!("{source}: {remark}")));
         self.remarks.extend(remarks);
+    }
+
+    /// Like [`Self::add`], for a file's text. If that was not in Unicode, the reason why a row has no
+    /// link names the encoding that was taken.
+    pub fn add_file(&mut self, source: &str, text: &str, code_page: Option<CodePage>) {
+        let first = self.links.len();
+        self.add(source, text);
+        let Some(code_page) = code_page else { return };
+        for link in &mut self.links[first..] {
+            if let State::Unreadable(why) = &mut link.row.state {
+                *why = format!("{why}. {code_page}");
+            }
+        }
     }
 
     /// Adds exactly one row, for the first link in a text.
@@ -118,13 +130,13 @@ impl Class {
 
     /// Returns the rows in the order in which they were added, as far as they are graded.
     pub fn rows(&self) -> Vec<Row> {
-        repeats::noted(&merge::by_submission(&self.links))
+        repeats::noted(&self.merged())
     }
 
     /// Returns the class's answers to each question, most often missed first. Each student counts
     /// once.
     pub fn questions(&self) -> Vec<QuestionTally> {
-        questions::tally(&merge::by_submission(&self.links))
+        questions::tally(&self.merged())
     }
 
     /// Returns the rows as a table, with their sources first.
@@ -144,7 +156,7 @@ impl Class {
     /// lessons.
     pub fn remarks(&self) -> Vec<String> {
         let mut remarks = self.remarks.clone();
-        for merged in merge::by_submission(&self.links) {
+        for merged in self.merged() {
             let owner = merged.row.folder.unwrap_or_default();
             for Row { source, state, .. } in merged.other_files {
                 remarks.push(if let State::Unreadable(why) = state {
@@ -166,6 +178,10 @@ impl Class {
         self.lessons.cost_max = cost_max;
     }
 
+    pub(crate) fn merged(&self) -> Vec<MergedRow<'_>> {
+        merge::by_submission(&self.links)
+    }
+
     /// Adds a link as a submission of its own.
     fn push(&mut self, source: &str, link: Result<Link, String>) -> &mut LinkRow {
         let position = self.links.len();
@@ -181,7 +197,6 @@ impl Class {
             row,
             link: link.ok(),
             submission: position,
-            has_one_author: true,
             is_quoted: false,
             unread_attachments: Vec::new(),
         });

@@ -2,7 +2,7 @@
 
 use crate::decode::CONTAINER_BYTES_MAX;
 use crate::{DecodeError, decode, mime};
-use raftbank_input::{self as input, InputError, MAX_BYTES};
+use raftbank_input::{self as input, CodePage, InputError, MAX_BYTES};
 use std::io::{self, Read};
 
 /// The length of a file's beginning that shows its kind.
@@ -25,6 +25,7 @@ pub(crate) enum Kind {
 /// The text of a file, and a sentence for the user if it may be incomplete.
 pub(crate) struct Extract {
     pub text: String,
+    pub code_page: Option<CodePage>,
     pub note: Option<&'static str>,
 }
 
@@ -77,7 +78,7 @@ pub(crate) fn extract(bytes: &[u8]) -> Result<Extract, DecodeError> {
         Kind::Picture => Err(DecodeError::Picture),
         Kind::SavedMail => of_mail(bytes),
         Kind::Zip | Kind::Other => match decode(bytes) {
-            Ok(text) => Ok(Extract { text, note: None }),
+            Ok(text) => Ok(Extract { text, code_page: input::code_page(bytes), note: None }),
             Err(DecodeError::Input(InputError::Binary)) => of_binary(bytes),
             Err(DecodeError::Input(InputError::TooLong)) => match decode(&bytes[..HEAD_BYTES]) {
                 Err(DecodeError::Input(InputError::Binary)) => Err(DecodeError::NotText),
@@ -88,13 +89,13 @@ pub(crate) fn extract(bytes: &[u8]) -> Result<Extract, DecodeError> {
     }
 }
 
-/// Decodes saved mail line by line, because each part has an encoding of its own, or is binary.
-/// The lines of a picture become blank, so that the others keep their numbers.
+/// Decodes saved mail without its pictures. Their lines become blank, so that the others keep their
+/// numbers.
 fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
     if bytes.len() > CONTAINER_BYTES_MAX {
         return Err(DecodeError::TooLong);
     }
-    let mut text = String::new();
+    let mut kept = Vec::new();
     let mut follows_blank = false;
     let mut is_in_picture = false;
     let mut is_image_part = false;
@@ -113,13 +114,15 @@ fn of_mail(bytes: &[u8]) -> Result<Extract, DecodeError> {
         }
         follows_blank = is_blank;
 
-        if text.len() + line.len() >= MAX_BYTES {
+        if kept.len() + line.len() >= MAX_BYTES {
             return Err(DecodeError::TooMuchText);
         }
-        text += &input::text(&[line, b"\n"].concat());
+        // An attachment may be binary.
+        kept.extend(line.iter().filter(|byte| **byte != 0));
+        kept.push(b'\n');
     }
-    text.pop();
-    Ok(Extract { text: input::document(&text.replace('\0', ""))?, note: None })
+    kept.pop();
+    Ok(Extract { text: input::decode(&kept)?, code_page: input::code_page(&kept), note: None })
 }
 
 fn start_of_picture(line: &[u8], is_image_part: bool) -> Option<&[u8]> {
@@ -142,10 +145,5 @@ fn of_binary(bytes: &[u8]) -> Result<Extract, DecodeError> {
     if links.is_empty() {
         return Err(DecodeError::NotText);
     }
-    let is_of_text = |byte: &u8| !byte.is_ascii_control() || byte.is_ascii_whitespace();
-    Ok(match input::decode(&bytes) {
-        // It was text with stray zero bytes.
-        Ok(text) if bytes.iter().all(is_of_text) => Extract { text, note: None },
-        _ => Extract { text: links.join(" "), note: Some(ONLY_LINKS) },
-    })
+    Ok(Extract { text: links.join(" "), code_page: None, note: Some(ONLY_LINKS) })
 }

@@ -1,12 +1,13 @@
-//! Tells from their paths which files are one student's.
+//! Tells from their paths which files were handed in together.
 //!
 //! A course platform gives the student's account (see `platform`). Any other folder may just as well
 //! hold a group, so it needs evidence: its links give at most one name, and either it bears that
-//! name, or most folders beside it are like it.
+//! name, or most folders beside it are like it. Such a folder labels its rows, and takes in the files
+//! that have no work. It is no proof that its links are one student's.
 
-use crate::link_row::{LinkRow, Student};
-use crate::platform::{self, Account, AccountKind};
-use crate::{evidence, names};
+use crate::link_row::{LinkRow, Name};
+use crate::names;
+use crate::platform::{self, Account};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const SEPARATORS: [char; 2] = ['/', '\\'];
@@ -24,7 +25,7 @@ pub(crate) struct Folder<'a> {
 /// The people whose work is in a folder, or below it.
 #[derive(Default)]
 struct Authors<'a> {
-    students: BTreeSet<Student<'a>>,
+    names: BTreeSet<Name<'a>>,
     /// The senders of its mails, and the rows of its forms.
     senders: BTreeSet<&'a [(String, String)]>,
     accounts: BTreeSet<Folder<'a>>,
@@ -44,7 +45,7 @@ pub(crate) fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
     for (link, account) in links.iter().zip(&accounts) {
         for folder in folders_around(&link.row.source) {
             let authors = folders.entry(folder).or_default();
-            authors.students.extend(link.student());
+            authors.names.extend(link.name());
             authors.senders.extend(Some(&*link.row.cells).filter(|cells| !cells.is_empty()));
             authors.accounts.extend(*account);
         }
@@ -60,33 +61,25 @@ pub(crate) fn of(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
         }
     }
 
-    let is_a_students = |folder: &Folder| {
+    let bears_name = |folder: &Folder| {
         let authors = &folders[folder];
-        let siblings = &parents[folder.parent];
-        let bears_name = authors.students.contains(&Student::Named(names::loose_key(folder.owner)));
-        authors.is_at_most_one() && (bears_name || siblings.personal > siblings.shared.max(1))
+        let name = Name::Written(names::loose_key(folder.owner));
+        authors.is_at_most_one() && authors.names.contains(&name)
     };
-    let paths = links.iter().map(|link| &link.row.source);
-    paths
-        .zip(accounts)
-        .map(|(path, account)| account.or_else(|| folders_around(path).find(is_a_students)))
-        .collect()
-}
-
-impl Folder<'_> {
-    /// Whether it is certainly the folder of one student, who has this name, and not a group's.
-    pub(crate) fn is_personal(&self, name: &str) -> bool {
-        names::is_name_of(name, self.owner)
-            || match self.account {
-                Some(account) => account.kind == AccountKind::Unnamed,
-                None => evidence::may_be_personal(self.owner),
-            }
-    }
+    let is_like_most = |folder: &Folder| {
+        let siblings = &parents[folder.parent];
+        folders[folder].is_at_most_one() && siblings.personal > siblings.shared.max(1)
+    };
+    let found = links.iter().zip(accounts).map(|(link, account)| {
+        let around = || folders_around(&link.row.source);
+        account.or_else(|| around().find(bears_name)).or_else(|| around().find(is_like_most))
+    });
+    found.collect()
 }
 
 impl Authors<'_> {
     fn is_at_most_one(&self) -> bool {
-        self.students.len() <= 1 && self.senders.len() <= 1 && self.accounts.len() <= 1
+        self.names.len() <= 1 && self.senders.len() <= 1 && self.accounts.len() <= 1
     }
 }
 

@@ -10,7 +10,7 @@
 //! Only [the system's own files](is_hidden) are passed over. `read::net` catches the links that a
 //! reader misses, and `tests::classes` checks the invariant on generated classes.
 //!
-//! **Rows that differ in an account, an address or a number are never joined**, and a row has an
+//! **Links are joined only with a proof that they are one student's** (`students`), and a row has an
 //! account only if that is its student's. `tests::marks` checks this against what each student earned.
 //!
 //! | module | job |
@@ -20,9 +20,10 @@
 //! | `code`, `work` | unpack a link |
 //! | `lessons`, `task`, `cost` | play each lesson and each distinct solution once, within a limit |
 //! | `marking`, `class` | grade one link; give the links their turns |
-//! | `names`, `evidence`, `platform`, `folders` | tell whose a link is, from its name, its sender, its account or its folder |
-//! | `merge`, `accounts` | join the links of one submission into a row; give that its account |
-//! | `students`, `questions` | join the rows of one student; count the class's answers |
+//! | `names`, `origin`, `platform`, `folders` | read a link's name, its sender, its account and its folder |
+//! | `students`, `workbooks` | decide which links are one student's |
+//! | `merge`, `accounts` | join a student's links in one submission into a row; give that its account |
+//! | `questions` | counts the class's answers |
 //! | `row`, `repeats`, `sheet` | word the results, as rows, a table and CSV |
 //!
 //! The crate has no clock and no I/O. The caller supplies the texts of the course's lessons, and
@@ -40,7 +41,6 @@ mod code;
 mod cost;
 mod decode;
 mod error;
-mod evidence;
 mod file;
 mod folders;
 mod legacy;
@@ -50,6 +50,7 @@ mod marking;
 mod merge;
 mod mime;
 mod names;
+mod origin;
 mod platform;
 mod questions;
 mod read;
@@ -63,6 +64,7 @@ mod task;
 #[cfg(test)]
 mod tests;
 mod work;
+mod workbooks;
 mod zip_entry;
 
 pub use archive::{FILES_MAX, TextFile, UNPACKED_BYTES_MAX, is_hidden, unpack};

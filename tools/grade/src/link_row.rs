@@ -10,26 +10,19 @@ pub(crate) struct LinkRow {
     pub link: Option<Link>,
     /// A number that the links of one submission share.
     pub submission: usize,
-    pub has_one_author: bool,
     /// Whether a mail has the link only in a quote.
     pub is_quoted: bool,
     /// The documents that came with its mail, and could not be searched for further links.
     pub unread_attachments: Vec<String>,
 }
 
-/// The author of a row, as far as its links can tell.
+/// The name in a link.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Student<'a> {
-    /// A key of the name, in which its spellings are equal.
-    Named(String),
-    Nameless(Option<&'a Link>),
-}
-
-impl<'a> Student<'a> {
-    /// `key` is one of those in [`names`].
-    pub(crate) fn of(key: String, link: Option<&'a Link>) -> Self {
-        if key.is_empty() { Self::Nameless(link) } else { Self::Named(key) }
-    }
+pub(crate) enum Name<'a> {
+    /// The [`names::loose_key`], in which its spellings are equal.
+    Written(String),
+    /// A link without a name matches only its own copies.
+    Missing(Option<&'a Link>),
 }
 
 impl LinkRow {
@@ -37,9 +30,11 @@ impl LinkRow {
         self.link.as_ref().is_some_and(Link::has_work)
     }
 
-    /// Returns the link's author, in any spelling. An unreadable link names none.
-    pub(crate) fn student(&self) -> Option<Student<'_>> {
-        let is_known = !self.row.name.is_empty() || !self.row.lessons().is_empty();
-        is_known.then(|| Student::of(names::loose_key(&self.row.name), self.link.as_ref()))
+    /// Returns the link's name, unless too little of the link could be read to tell.
+    pub(crate) fn name(&self) -> Option<Name<'_>> {
+        match names::loose_key(&self.row.name) {
+            key if !key.is_empty() => Some(Name::Written(key)),
+            _ => (!self.row.lessons().is_empty()).then_some(Name::Missing(self.link.as_ref())),
+        }
     }
 }

@@ -1,11 +1,11 @@
 //! Joins the links of one submission into a row, if they are one student's. Where two links answer
 //! one question, the earlier answer counts.
 
-use crate::evidence::{self, Copies, are_equal};
 use crate::folders::{self, Folder};
-use crate::link_row::{LinkRow, Student};
+use crate::link_row::LinkRow;
 use crate::marking::unreadable_entry;
 use crate::row::one_line;
+use crate::students::{self, Author};
 use crate::work::Link;
 use crate::{GradedLesson, Row, State, Verdict, accounts, names};
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,6 +17,7 @@ pub(crate) struct MergedRow<'a> {
     /// The files of its student's folder that the row does not name. Each gets a remark.
     pub other_files: Vec<&'a Row>,
     pub folder: Option<Folder<'a>>,
+    pub author: Author,
 }
 
 /// The identity of a submission.
@@ -28,7 +29,7 @@ enum Submission<'a> {
 }
 
 /// Returns a row for each submission. One with the work of several students is a list, in which
-/// each link keeps its row. So does each link of a submission that is still being graded.
+/// each link keeps its row.
 pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
     let folders = folders::of(links);
     let mut submissions: BTreeMap<Submission, Vec<usize>> = BTreeMap::new();
@@ -37,7 +38,7 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         submissions.entry(submission).or_default().push(position);
     }
 
-    let copies = Copies::of(links.iter().flat_map(|link| &link.link));
+    let authors = students::of(links, &folders);
 
     // Each row takes the place of its first link.
     let mut rows = BTreeMap::new();
@@ -45,14 +46,20 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         let folder = folders[positions[0]];
         let mut other_files =
             if folder.is_some() { take_extras(&mut positions, links) } else { Vec::new() };
+        let named = positions.iter().filter(|position| {
+            let Row { name, state, .. } = &links[**position].row;
+            !name.is_empty() && *state != State::Waiting
+        });
+        let distinct_names = BTreeSet::from_iter(named.map(|position| authors[*position].name));
+
         let parts: Vec<&LinkRow> = positions.iter().map(|position| &links[*position]).collect();
-        let links_per_row =
-            if is_of_one_student(&parts, folder, &copies) { parts.len() } else { 1 };
-        let students = parts.iter().filter_map(|part| part.student());
-        let distinct_names: BTreeSet<_> =
-            students.filter(|student| matches!(student, Student::Named(_))).collect();
+        let student = authors[positions[0]].student;
+        let is_one_row = positions.iter().all(|position| authors[*position].student == student)
+            && is_one_submission(&parts, folder);
+        let links_per_row = if is_one_row { parts.len() } else { 1 };
         for (position, parts) in positions.into_iter().zip(parts.chunks(links_per_row)) {
-            let mut merged = merged_row(parts, folder, std::mem::take(&mut other_files));
+            let other_files = std::mem::take(&mut other_files);
+            let mut merged = merged_row(parts, folder, authors[position], other_files);
             if distinct_names.len() > 1 && (folder.is_some() || !merged.row.cells.is_empty()) {
                 merged.row.add_note(
                     "several names",
@@ -71,6 +78,19 @@ pub(crate) fn by_submission(links: &[LinkRow]) -> Vec<MergedRow<'_>> {
         }
     }
     rows
+}
+
+/// Groups the positions of the graded rows by a part of their author.
+pub(crate) fn grouped(
+    rows: &[MergedRow],
+    positions: impl IntoIterator<Item = usize>,
+    part: fn(Author) -> usize,
+) -> Vec<Vec<usize>> {
+    let mut groups: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+    for row in positions.into_iter().filter(|row| !rows[*row].row.lessons().is_empty()) {
+        groups.entry(part(rows[row].author)).or_default().push(row);
+    }
+    groups.into_values().collect()
 }
 
 /// Removes a folder's files that have no work. If none has, one stays to say why.
@@ -107,40 +127,18 @@ pub(crate) fn joined(rows: &[&Row]) -> Row {
     Row { state: State::Graded(lessons), ..first.clone() }
 }
 
-/// Whether the links of a submission are one student's.
-fn is_of_one_student<'a>(
-    parts: &[&'a LinkRow],
-    folder: Option<Folder>,
-    copies: &Copies<'a>,
-) -> bool {
-    let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
-    let senders = rows.iter().map(|row| evidence::identifiers(row));
-    if rows.iter().any(|row| row.state == State::Waiting)
-        || !are_equal(senders.filter(|identifiers| !identifiers.is_empty()))
-    {
-        return false;
-    }
-    if !copies.are_senders_own(&rows, parts.iter().flat_map(|part| &part.link)) {
-        return false;
-    }
-    let is_personal = match folder {
-        Some(folder) => rows.iter().any(|row| folder.is_personal(&row.name)),
-        None => parts.iter().all(|part| part.has_one_author),
-    };
-    if is_personal {
-        // An unreadable link has no name, and is taken for the author's.
-        return are_equal(parts.iter().filter_map(|part| part.student()));
-    }
-
-    // A group may have namesakes, and an unreadable link may be any member's.
-    let students =
-        parts.iter().map(|part| Student::of(names::key(&part.row.name), part.link.as_ref()));
-    are_equal(students) && evidence::answers_agree(&rows)
+/// Whether these links belong together, whatever the other folders hold.
+fn is_one_submission(parts: &[&LinkRow], folder: Option<Folder>) -> bool {
+    parts.iter().all(|part| part.submission == parts[0].submission)
+        || folder.is_some_and(|Folder { owner, account, .. }| {
+            account.is_some() || names::is_name_of(&parts[0].row.name, owner)
+        })
 }
 
 fn merged_row<'a>(
     parts: &[&'a LinkRow],
     folder: Option<Folder<'a>>,
+    author: Author,
     mut other_files: Vec<&'a Row>,
 ) -> MergedRow<'a> {
     let rows: Vec<&Row> = parts.iter().map(|part| &part.row).collect();
@@ -159,7 +157,7 @@ fn merged_row<'a>(
         row.add_note("unread attachment", one_line(&note));
     }
     let links = parts.iter().flat_map(|part| &part.link).filter(|link| link.has_work());
-    MergedRow { row, links: links.collect(), other_files, folder }
+    MergedRow { row, links: links.collect(), other_files, folder, author }
 }
 
 fn merge_lesson(known: &mut GradedLesson, other: &GradedLesson) {

@@ -4,8 +4,8 @@
 //!
 //! | the links are | these are one name | function |
 //! |---|---|---|
-//! | anywhere in the class | `Dev O'Hara`, `dev o’hara` | [`key`] |
-//! | from one account, address or student number | `Chloé Nguyễn`, `Nguyen, Chloe` | [`loose_key`] |
+//! | from one workbook, or from the student's own sender | `Dev O'Hara`, `dev o’hara` | [`key`] |
+//! | from one workbook, and from one account or own sender | `Chloé Nguyễn`, `Nguyen, Chloe` | [`loose_key`] |
 
 use raftbank_scenario::HandIn;
 use unicode_normalization::UnicodeNormalization;

@@ -2,7 +2,7 @@
 
 use crate::merge::{self, MergedRow};
 use crate::row::{course_order, one_line};
-use crate::{GradedLesson, Mark, Row, students};
+use crate::{GradedLesson, Mark, Row};
 use raftbank_scenario::{FirstAnswer, PreparedLesson, Question, prose};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,7 +47,7 @@ struct AskingStep {
 pub(crate) fn tally(rows: &[MergedRow]) -> Vec<QuestionTally> {
     let mut tallies = BTreeMap::new();
     let mut counted = BTreeSet::new();
-    for student in students::of(rows).into_iter().flat_map(|namesakes| namesakes.students) {
+    for student in merge::grouped(rows, 0..rows.len(), |author| author.student) {
         // A link that somebody else has forwarded holds no further answers.
         if !counted.insert(BTreeSet::from_iter(student.iter().flat_map(|row| &rows[*row].links))) {
             continue;

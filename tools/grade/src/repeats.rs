@@ -2,11 +2,10 @@
 //! one name, and reworded lessons.
 
 use crate::Row;
-use crate::evidence::{DatedAnswer, dated_answers};
 use crate::merge::{self, MergedRow};
 use crate::row::Totals;
-use crate::students::{self, Namesakes};
 use crate::work::Link;
+use crate::workbooks::{DatedAnswer, dated_answers};
 use raftbank_text::{count, list};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,17 +20,15 @@ pub(crate) fn noted(merged: &[MergedRow]) -> Vec<Row> {
             row.add_note("same link", note);
         }
     }
-    let names = students::of(merged);
-    for (row, note) in rows.iter_mut().zip(same_answers(merged, &names)) {
+    for (row, note) in rows.iter_mut().zip(same_answers(merged)) {
         if let Some(note) = note {
             row.add_note("shared answers", note);
         }
     }
-    for namesakes in &names {
-        for student in &namesakes.students {
-            note_together(student, merged, &mut rows);
-        }
-        note_namesakes(namesakes, merged, &mut rows);
+    for namesakes in merge::grouped(merged, 0..merged.len(), |author| author.name) {
+        let students = merge::grouped(merged, namesakes, |author| author.student);
+        students.iter().for_each(|student| note_together(student, merged, &mut rows));
+        note_namesakes(&students, merged, &mut rows);
     }
     rows
 }
@@ -54,10 +51,10 @@ fn note_together(student: &[usize], merged: &[MergedRow], rows: &mut [Row]) {
 }
 
 /// Points each row to those with the same name that were not joined with it.
-fn note_namesakes(namesakes: &Namesakes, merged: &[MergedRow], rows: &mut [Row]) {
+fn note_namesakes(students: &[Vec<usize>], merged: &[MergedRow], rows: &mut [Row]) {
     let account = |row: usize| merged[row].folder.and_then(|folder| folder.account);
-    let distinct = without_copies(namesakes.rows(), merged);
-    for student in &namesakes.students {
+    let distinct = without_copies(students.iter().flatten().copied(), merged);
+    for student in students {
         let own_links: BTreeSet<_> = student.iter().map(|row| &merged[*row].links).collect();
         let others =
             distinct.iter().copied().filter(|row| !own_links.contains(&merged[*row].links));
@@ -110,30 +107,26 @@ fn same_links(rows: &[MergedRow]) -> Vec<Option<String>> {
 
 /// Notes the rows that have answers which came under another name too, given at the same second.
 /// That happens when a student puts their own name on somebody's work.
-fn same_answers(rows: &[MergedRow], names: &[Namesakes]) -> Vec<Option<String>> {
-    let answers: Vec<Vec<DatedAnswer>> = rows.iter().map(|row| dated_answers(&row.row)).collect();
+fn same_answers(rows: &[MergedRow]) -> Vec<Option<String>> {
+    let answers: Vec<Vec<DatedAnswer>> =
+        rows.iter().map(|row| dated_answers(&row.row).collect()).collect();
 
-    // For each answer, one row of each of the first few students who have it.
+    // For each answer, one row of each of the first few names that have it.
     let mut holders: BTreeMap<&DatedAnswer, BTreeMap<usize, usize>> = BTreeMap::new();
-    let mut student_of = vec![None; rows.len()];
-    for (student, namesakes) in names.iter().enumerate() {
-        for row in namesakes.rows() {
-            student_of[row] = Some(student);
-            for answer in &answers[row] {
-                let holders = holders.entry(answer).or_default();
-                if holders.len() <= NAMED_MAX + 1 {
-                    holders.entry(student).or_insert(row);
-                }
+    for (row, answers) in answers.iter().enumerate() {
+        for answer in answers {
+            let holders = holders.entry(answer).or_default();
+            if holders.len() <= NAMED_MAX + 1 {
+                holders.entry(rows[row].author.name).or_insert(row);
             }
         }
     }
 
     let notes = (0..rows.len()).map(|own| {
         let mut shared: BTreeMap<usize, usize> = BTreeMap::new();
-        for (student, other) in answers[own].iter().flat_map(|answer| &holders[answer]) {
+        for (name, other) in answers[own].iter().flat_map(|answer| &holders[answer]) {
             // A copy of the whole link has a note already.
-            if student_of[own] != Some(*student) && rows[own].links.is_disjoint(&rows[*other].links)
-            {
+            if rows[own].author.name != *name && rows[own].links.is_disjoint(&rows[*other].links) {
                 *shared.entry(*other).or_default() += 1;
             }
         }

@@ -1,118 +1,111 @@
-//! Decides which rows are one student's.
+//! Decides which links are one student's. No other module does.
 //!
-//! Two rows for one student cost a teacher a minute, and one mark for two students is wrong. So a
-//! name is never enough: rows that differ in an account, an address or a number stay apart. Rows
-//! with one name that do not differ so are joined in two cases, which [`Origin`] lists.
+//! Two rows for one student cost a teacher a minute, and one mark for two students is wrong. So two
+//! links are joined only if they have the same name and the same [`Origin`], and with a proof:
+//!
+//! - they come from one [workbook](workbooks), or
+//! - they came from that student's own account, address or number.
+//!
+//! Other students' links can only take the second proof away, and only by having the same sender or
+//! the same work.
+//!
+//! # Caveats
+//!
+//! A namesake's link that a student hands in as their own, and that nobody else hands in, looks like
+//! their work from a second browser.
 
-use crate::evidence::{self, Copies};
-use crate::link_row::Student;
-use crate::merge::MergedRow;
-use crate::names;
+use crate::folders::Folder;
+use crate::link_row::{LinkRow, Name};
+use crate::origin::{Origin, Sender};
+use crate::workbooks::{self, Trace};
+use crate::{State, names};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The graded rows with one name, in any spelling.
-pub(crate) struct Namesakes {
-    /// The positions of each student's rows.
-    pub students: Vec<Vec<usize>>,
+/// The author of a link. Each field is the position of the first link that has the same.
+#[derive(Clone, Copy)]
+pub(crate) struct Author {
+    /// The name, in any spelling.
+    pub name: usize,
+    pub student: usize,
 }
 
-/// The facts that rows with one name must share to be joined.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Origin<'a> {
-    /// An account, an address or a number that is one student's. Such rows are joined unless
-    /// [one may be forwarded](Copies::are_senders_own).
-    Personal { account: Option<&'a str>, identifiers: Vec<String> },
-    /// Everything that is known of a row without one. Such rows must also agree in their answers.
-    Unknown {
-        spelling: String,
-        account: Option<&'a str>,
-        folder: Option<&'a str>,
-        in_path: Vec<&'a str>,
-        cells: Vec<String>,
-    },
-}
+/// Returns the author of each link. One that is waiting, or has neither name nor marks, stays alone.
+pub(crate) fn of(links: &[LinkRow], folders: &[Option<Folder>]) -> Vec<Author> {
+    let names = by_name(links);
+    let senders = links.iter().zip(folders).map(|(link, folder)| Sender::of(&link.row, *folder));
+    let senders: Vec<Vec<Sender>> = senders.collect();
+    let shared = shared_senders(&names, &senders);
+    let is_from_own_sender = |position: &usize| {
+        let is_own = |sender: &Sender| sender.is_students && !shared.contains(&*sender.id);
+        !links[*position].is_quoted && senders[*position].iter().any(is_own)
+    };
 
-/// Groups the graded rows by name, and each name's rows by student.
-pub(crate) fn of(rows: &[MergedRow]) -> Vec<Namesakes> {
-    let names = by_name(rows);
-    let shared = shared_identifiers(&names, rows);
-    let copies = Copies::of(rows.iter().flat_map(|merged| merged.links.iter().copied()));
-    let namesakes = names.into_values().map(|named| {
+    let mut authors =
+        Vec::from_iter((0..links.len()).map(|own| Author { name: own, student: own }));
+    for named in names.values().filter(|named| named.len() > 1) {
         let mut origins: BTreeMap<Origin, Vec<usize>> = BTreeMap::new();
-        for position in named {
-            origins.entry(Origin::of(&rows[position], &shared)).or_default().push(position);
+        for &position in named {
+            let origin = Origin::of(&links[position].row, folders[position], &senders[position]);
+            origins.entry(origin).or_default().push(position);
         }
-        let mut students = Vec::new();
-        for (origin, positions) in origins {
-            let merged = || positions.iter().map(|position| &rows[*position]);
-            let own_rows = Vec::from_iter(merged().map(|merged| &merged.row));
-            let links = merged().flat_map(|merged| merged.links.iter().copied());
-            let is_own = copies.are_senders_own(&own_rows, links);
-            let has_sender = matches!(origin, Origin::Personal { .. });
-            if is_own && (has_sender || evidence::answers_agree(&own_rows)) {
-                students.push(positions);
-            } else {
-                students.extend(positions.into_iter().map(|position| vec![position]));
+
+        // Work that came from two origins was forwarded by one of them.
+        let traces = |positions: &[usize]| -> BTreeSet<Trace> {
+            positions.iter().flat_map(|position| Trace::of(&links[*position])).collect()
+        };
+        let mut seen = BTreeSet::new();
+        let of_origins = origins.values().flat_map(|positions| traces(positions));
+        let forwarded = BTreeSet::from_iter(of_origins.filter_map(|trace| seen.replace(trace)));
+
+        for positions in origins.values() {
+            // Hùng may hand in Hưng's link too, so a sender joins only one spelling.
+            let mut senders_first = BTreeMap::new();
+            for workbook in workbooks::of(links, positions) {
+                let mut student = workbook[0];
+                if workbook.iter().any(is_from_own_sender)
+                    && traces(&workbook).is_disjoint(&forwarded)
+                {
+                    let spelling = names::key(&links[student].row.name);
+                    student = *senders_first.entry(spelling).or_insert(student);
+                }
+                for position in workbook {
+                    authors[position] = Author { name: named[0], student };
+                }
             }
         }
-        students.sort_unstable();
-        Namesakes { students }
-    });
-    namesakes.collect()
-}
-
-impl Namesakes {
-    pub(crate) fn rows(&self) -> impl Iterator<Item = usize> {
-        self.students.iter().flatten().copied()
     }
+    authors
 }
 
-impl<'a> Origin<'a> {
-    fn of(merged: &'a MergedRow, shared: &BTreeSet<String>) -> Self {
-        let MergedRow { row, folder, .. } = merged;
-        let account = folder.and_then(|folder| folder.account).map(|account| account.id);
-        let identifiers = evidence::identifiers(row);
-        let is_personal = |word: &String| evidence::may_be_personal(word) && !shared.contains(word);
-        if row.account.is_some() || identifiers.iter().any(is_personal) {
-            return Self::Personal { account, identifiers };
-        }
-        Self::Unknown {
-            spelling: names::key(&row.name),
-            account,
-            folder: folder.map(|folder| folder.owner),
-            in_path: evidence::in_path(row.file()),
-            cells: evidence::cells(row).collect(),
-        }
-    }
-}
-
-fn by_name<'a>(rows: &[MergedRow<'a>]) -> BTreeMap<Student<'a>, Vec<usize>> {
-    let mut named: BTreeMap<Student, Vec<usize>> = BTreeMap::new();
+/// Groups the links by name, in any spelling.
+fn by_name(links: &[LinkRow]) -> BTreeMap<Name<'_>, Vec<usize>> {
+    let mut named: BTreeMap<Name, Vec<usize>> = BTreeMap::new();
     // `Wei Li` and `WeiLi` have one key, but two loose keys.
-    let mut loose_keys = BTreeMap::new();
-    let graded = rows.iter().enumerate().filter(|(_, merged)| !merged.row.lessons().is_empty());
-    for (position, MergedRow { row, links, .. }) in graded {
-        let key = loose_keys.entry(names::key(&row.name));
-        let key = key.or_insert_with(|| names::loose_key(&row.name)).clone();
-        named.entry(Student::of(key, links.first().copied())).or_default().push(position);
+    let mut loose_names = BTreeMap::new();
+    let done = links.iter().enumerate().filter(|(_, link)| link.row.state != State::Waiting);
+    for (position, link) in done {
+        let name = match link.name() {
+            Some(Name::Written(loose)) => Name::Written(
+                loose_names.entry(names::key(&link.row.name)).or_insert(loose).clone(),
+            ),
+            Some(missing) => missing,
+            None => continue,
+        };
+        named.entry(name).or_default().push(position);
     }
     named
 }
 
-/// Returns the identifiers that came with several names, as a tutor's address or a course's number
-/// does.
-fn shared_identifiers(
-    names: &BTreeMap<Student, Vec<usize>>,
-    rows: &[MergedRow],
-) -> BTreeSet<String> {
-    let mut first_names = BTreeMap::new();
-    let mut shared = BTreeSet::new();
-    for (name, positions) in names.iter().filter(|(name, _)| matches!(name, Student::Named(_))) {
-        for identifier in positions.iter().flat_map(|row| evidence::identifiers(&rows[*row].row)) {
-            if *first_names.entry(identifier.clone()).or_insert(name) != name {
-                shared.insert(identifier);
-            }
-        }
-    }
-    shared
+/// Returns the senders from which several names came, as from a group's account or a tutor.
+fn shared_senders<'a>(
+    names: &BTreeMap<Name, Vec<usize>>,
+    senders: &'a [Vec<Sender>],
+) -> BTreeSet<&'a str> {
+    let written = names.iter().filter(|(name, _)| matches!(name, Name::Written(_)));
+    let of_names = written.flat_map(|(_, named)| {
+        let senders = named.iter().flat_map(|position| &senders[*position]);
+        BTreeSet::from_iter(senders.map(|sender| &*sender.id))
+    });
+    let mut seen = BTreeSet::new();
+    of_names.filter(|id| !seen.insert(*id)).collect()
 }

@@ -1,50 +1,50 @@
-//! Reads the name and the bytes of one entry of a ZIP file.
+//! Reads the names and the bytes of the entries of a ZIP file.
 
-use oem_cp::code_table::DECODING_TABLE_CP850;
+use raftbank_input::{self as input, CodePage};
 use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, ZipFileHeaderRecord, ZipSliceArchive};
 use std::io::{self, Read};
 
-/// The bytes of the version and the checksum, which precede the path in Info-ZIP's Unicode field.
-const UNICODE_PATH_START: usize = 5;
-
-const GUESSED_NAME: &str = "Its name is not in Unicode, and was read as code page 850, which is a \
-    guess. If it looks wrong, unpack the ZIP file, and add the folder.";
-
-/// An entry's path, and a sentence for the user if its encoding was guessed.
+/// An entry's path, and the code page that was taken for it if it is not in Unicode.
 pub(crate) struct Name {
     pub path: String,
-    pub note: Option<&'static str>,
+    pub code_page: Option<CodePage>,
 }
 
-/// Returns an entry's path. Many programs write it in UTF-8 without saying so. Windows writes it
-/// in the system's code page, and does not say in which.
-pub(crate) fn name(record: &ZipFileHeaderRecord) -> Name {
+/// Returns the entries' paths. Many programs write them in UTF-8 without saying so. Windows writes
+/// them in the system's code page, and does not say in which.
+pub(crate) fn names(records: &[ZipFileHeaderRecord]) -> Vec<Name> {
+    let in_unicode: Vec<Option<String>> = records.iter().map(unicode_path).collect();
+
+    // One name says little about its code page, so they are decoded together, one on each line.
+    let mut lines = vec![b'\n'];
+    for (record, _) in records.iter().zip(&in_unicode).filter(|(_, path)| path.is_none()) {
+        lines.extend(record.file_path().as_bytes().iter().filter(|byte| !byte.is_ascii_control()));
+        lines.push(b'\n');
+    }
+    let (decoded, code_page) = (input::text(&lines), input::code_page(&lines));
+    let mut decoded = decoded.lines().skip(1);
+
+    let names = in_unicode.into_iter().map(|path| match path {
+        Some(path) => Name { path, code_page: None },
+        None => Name { path: decoded.next().unwrap_or_default().to_owned(), code_page },
+    });
+    names.collect()
+}
+
+/// Returns the path in Info-ZIP's Unicode field, or else that in the header, if it is in UTF-8.
+fn unicode_path(record: &ZipFileHeaderRecord) -> Option<String> {
     let path = record.file_path();
     let mut fields = record.extra_fields();
-    let in_field = fields.find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
-    let in_field = in_field.and_then(|(_, field)| field.get(UNICODE_PATH_START..));
+    let field = fields.find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
+    // The field begins with its version and the checksum of the header's path. A program that does
+    // not know it leaves it stale when it renames the entry.
+    let in_field = field.and_then(|(_, field)| {
+        field.strip_prefix(&[1])?.strip_prefix(&rawzip::crc32(path.as_bytes()).to_le_bytes())
+    });
     let mut candidates =
         in_field.filter(|path| !path.is_empty()).into_iter().chain([path.as_bytes()]);
-    match candidates.find_map(|bytes| str::from_utf8(bytes).ok()) {
-        Some(path) => Name { path: path.to_owned(), note: None },
-        None => Name { path: guess(path.as_bytes()), note: Some(GUESSED_NAME) },
-    }
-}
-
-/// Decodes a path as Western Europe's code page. In any other, it still differs from other paths.
-fn guess(path: &[u8]) -> String {
-    let mut follows_high_byte = false;
-    let letters = path.iter().map(|&byte| {
-        let may_be_second_byte = std::mem::replace(&mut follows_high_byte, !byte.is_ascii());
-        match byte {
-            // In Shift JIS and Big5 a letter may end in this byte, so it must not split the path.
-            b'\\' if may_be_second_byte => '＼',
-            0..0x80 => char::from(byte),
-            _ => DECODING_TABLE_CP850[usize::from(byte - 0x80)],
-        }
-    });
-    letters.collect()
+    candidates.find_map(|bytes| str::from_utf8(bytes).ok()).map(str::to_owned)
 }
 
 /// Opens an entry. Reading it to its end verifies its checksum.

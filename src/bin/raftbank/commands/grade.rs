@@ -106,11 +106,11 @@ fn add_argument(class: &mut Class, position: &str, argument: &str) {
 
 fn add_file(class: &mut Class, path: &Path) -> Result<(), Box<dyn Error>> {
     let bytes = raftbank_grade::read_needed(source::open(path)?)?;
-    for TextFile { path, text, note, .. } in raftbank_grade::unpack(&path.to_string_lossy(), &bytes)
-    {
+    let files = raftbank_grade::unpack(&path.to_string_lossy(), &bytes);
+    for TextFile { path, text, code_page, note } in files {
         let name = if source::is_stdin(&path) { source::name(&path) } else { path.clone() };
         match text {
-            Ok(text) => class.add(&path, &text),
+            Ok(text) => class.add_file(&path, &text, code_page),
             Err(why) => class.add_unreadable(&name, &why.to_string()),
         }
         if let Some(note) = note {

@@ -51,8 +51,6 @@ pub(crate) struct Found {
     pub link: Result<Link, GradeError>,
     /// Whether it has a lesson and work, and is not cut.
     is_whole: bool,
-    /// Whether its text is one person's, and cannot have been pasted together from several.
-    pub has_one_author: bool,
     /// Whether its line begins with the mark of quoted mail.
     pub is_quoted: bool,
     /// The other cells of its row in a form, or its sender, each with a heading.
@@ -129,9 +127,7 @@ impl Reading {
             found.truncate(1);
         }
         let first = self.found.len();
-        self.found.extend(
-            found.into_iter().map(|found| (first, Found { has_one_author: true, ..found })),
-        );
+        self.found.extend(found.into_iter().map(|found| (first, found)));
     }
 
     fn append(&mut self, other: Self) {
@@ -147,7 +143,6 @@ impl Found {
             line,
             link: Ok(located.link.clone()),
             is_whole: located.is_whole,
-            has_one_author: false,
             is_quoted: false,
             cells: Vec::new(),
             unread_attachments: Vec::new(),
@@ -159,7 +154,6 @@ impl Found {
             line,
             link: Err(why),
             is_whole: false,
-            has_one_author: false,
             is_quoted: false,
             cells: Vec::new(),
             unread_attachments: Vec::new(),

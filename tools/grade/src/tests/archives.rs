@@ -79,7 +79,7 @@ fn pictures_do_not_count_towards_the_limits() {
 }
 
 /// Replaces a name in a ZIP file by other bytes of the same length.
-fn rename(zip: &mut [u8], from: &[u8], to: &[u8]) {
+pub(super) fn rename(zip: &mut [u8], from: &[u8], to: &[u8]) {
     while let Some(start) = zip.windows(from.len()).position(|name| name == from) {
         zip[start..start + to.len()].copy_from_slice(to);
     }
@@ -99,18 +99,6 @@ fn files_with_one_name_are_all_read_however_their_sizes_are_stored() {
         let texts = unpacked(&zip).into_iter().map(|(_, text)| text.unwrap());
         assert_eq!(Vec::from_iter(texts), ["first", "second"]);
     }
-}
-
-#[test]
-fn a_name_in_a_code_page_is_called_a_guess_and_splits_no_path() {
-    let mut zip = zipped(&[("S?ren/link", b"text"), ("wxyz/link", b"text")]);
-    rename(&mut zip, b"S?ren", b"S\x9bren");
-    // In Shift JIS, the first of these two letters ends in the byte of a backslash.
-    rename(&mut zip, b"wxyz", b"\x94\x5c\x90\xa8");
-    let files = unpack("z", &zip);
-    assert_eq!(files[0].path, "z/Søren/link");
-    assert_eq!(files[1].path.split(['/', '\\']).count(), 3);
-    assert!(files.iter().all(|file| file.note.is_some_and(|note| note.contains("guess"))));
 }
 
 proptest! {

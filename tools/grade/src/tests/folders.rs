@@ -7,12 +7,12 @@ fn link(name: &str, option: usize, unix_seconds: u64) -> String {
     homework_link(name, vec![with_answer(of_course("terms"), option, unix_seconds)])
 }
 
-fn class_of(files: &[(&str, &str)]) -> Class {
+pub(super) fn class_of(files: &[(&str, &str)]) -> Class {
     graded_file(&zipped(&Vec::from_iter(files.iter().map(|(path, text)| (*path, text.as_bytes())))))
 }
 
 #[test]
-fn a_students_files_are_one_row_with_the_earlier_answer() {
+fn the_files_of_a_students_account_are_one_row_with_the_earlier_answer() {
     for [first, second, essay, other] in [
         [
             "Dev_4_assignsubmission_file_/a",
@@ -32,7 +32,6 @@ fn a_students_files_are_one_row_with_the_earlier_answer() {
             "submissions/Dev_4_71_c",
             "submissions/Eli_5_72_a",
         ],
-        ["1004/a", "1004/more/b", "1004/c", "Eli/a"],
     ] {
         let class = class_of(&[
             (first, &link("Dev", 0, 20)),
@@ -49,6 +48,22 @@ fn a_students_files_are_one_row_with_the_earlier_answer() {
         assert!(
             matches!(&class.remarks()[..], [extra, merged] if extra.contains(essay) && merged.contains(second))
         );
+    }
+}
+
+#[test]
+fn a_folder_takes_in_the_files_without_work_but_joins_no_links() {
+    for folder in ["1004", "Dev"] {
+        let class = class_of(&[
+            (&format!("{folder}/a"), &link("Dev", 0, 20)),
+            (&format!("{folder}/b"), &link("Dev", 1, 10)),
+            (&format!("{folder}/c"), "An\nessay"),
+            ("Eli/a", "I\nforgot"),
+        ]);
+        let expected = ["1 of 1 right", "0 of 1 right", "cannot be read: it has no link"];
+        assert_eq!(summaries(&class), expected);
+        assert_eq!(class.rows()[0].short_notes, ["same name"]);
+        assert!(matches!(&class.remarks()[..], [extra] if extra.contains("/c:")));
     }
 }
 
@@ -74,7 +89,8 @@ fn a_folder_of_a_group_hides_no_student_without_a_link() {
 #[test]
 fn rows_from_one_address_have_their_joint_mark_as_a_number() {
     let [again, first, other] = [link("Dev", 0, 20), link("Dev", 1, 10), link("Eli", 0, 30)];
-    let csv = graded(&format!("d@a.org,{again}\nD@a.org,{first}\ne@a.org,{other}")).csv();
+    let csv =
+        graded(&format!("Email,Link\nd@a.org,{again}\nD@a.org,{first}\ne@a.org,{other}")).csv();
     let marks = csv.lines().map(|line| line.rsplit(',').nth(1).unwrap());
     assert_eq!(Vec::from_iter(marks), ["\"right together\"", "0", "0", "1"]);
 }
@@ -176,10 +192,9 @@ fn an_account_is_filled_only_for_its_owners_whole_name() {
 }
 
 #[test]
-fn a_link_without_a_name_gets_its_account_only_in_a_download_of_students() {
+fn a_link_without_a_name_gets_no_account_that_may_be_a_groups() {
     let nameless = ("B_2_assignsubmission_file/a", "");
-    assert_eq!(accounts_of(&[("Ada_1_assignsubmission_file/a", "Ada"), nameless]), ["1", "2"]);
-    assert_eq!(accounts_of(&[("A_1_assignsubmission_file/a", "Ada"), nameless]), ["", ""]);
+    assert_eq!(accounts_of(&[("Ada_1_assignsubmission_file/a", "Ada"), nameless]), ["1", ""]);
 }
 
 #[test]
@@ -229,8 +244,9 @@ fn numbers_in_a_teachers_own_names_are_no_accounts() {
 fn a_sender_does_not_get_the_marks_of_a_link_that_a_namesake_has_sent() {
     let own = link("Wei", 1, 20);
     let other = homework_link("Wei", vec![with_answer(of_course("paid_twice"), 1, 10)]);
-    let mail =
-        |sender: u8, links: &str| format!("From: <wei{sender}@example.org>\nTo: T\n\n{links}\n\n");
+    let mail = |sender: u8, links: &str| {
+        format!("From: Wei <wei{sender}@example.org>\nTo: T\n\n{links}\n\n")
+    };
     let [first, second, namesakes] =
         ["1_assignsubmission_file/a", "1_assignsubmission_file/b", "2_assignsubmission_file/a"]
             .map(|path| format!("Wei_{path}"));
@@ -250,13 +266,4 @@ fn a_sender_does_not_get_the_marks_of_a_link_that_a_namesake_has_sent() {
         assert_eq!(class.rows()[0].summary(), "0 of 1 right");
         assert!(class.rows().iter().all(|row| row.together.is_none()), "{}", class.csv());
     }
-}
-
-#[test]
-fn a_question_that_an_old_link_left_open_contradicts_no_later_answer() {
-    let mut open = of_course("terms");
-    open.set_first_answers(&[Some(FirstAnswer::undated(None))]);
-    let [old, new] = [homework_link("Dev", vec![open]), link("Dev", 0, 20)];
-    let rows = graded(&format!("{old}\n{new}")).rows();
-    assert_eq!(rows[0].short_notes, ["together 1 of 1 right"]);
 }

@@ -98,9 +98,7 @@ fn repeats_name_the_other_row() {
     let rows = graded(&links.join("\n")).rows();
     let notes: Vec<String> = rows.iter().map(|row| row.notes.join("; ")).collect();
     let same_name = |others: &str| {
-        format!(
-            "same name as {others} (together 4 of 4 right; core path: 10 of 13 lessons missing)"
-        )
+        format!("same name as {others} (each counts alone, since they may be two students)")
     };
     let expected = [
         &format!("same link as f:4; {}", same_name("f:2 and f:3")),

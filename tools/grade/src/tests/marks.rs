@@ -3,6 +3,7 @@
 
 use super::archives::zipped;
 use super::*;
+use crate::merge;
 use crate::row::Totals;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -27,8 +28,8 @@ struct Student {
     /// Whether the first answer to each lesson was right.
     is_right: [bool; 2],
     hand_ins: HandIns,
-    /// The classmate whose link this student sends too.
-    forwards: Option<Index>,
+    /// The classmate's link that this student sends too.
+    forwards: Option<String>,
     file: &'static str,
 }
 
@@ -45,7 +46,7 @@ enum HandIns {
 /// The evidence that a form of delivery gives of who sent a link.
 #[derive(Clone, Copy, PartialEq)]
 enum Evidence {
-    /// The name in the link, and at most the group.
+    /// The name in the link, and at most something that namesakes share.
     Name,
     /// Something that tells students apart, but may not be enough to join a student's links.
     Label,
@@ -88,12 +89,6 @@ impl Student {
         }
     }
 
-    /// Returns the classmate's link that the student sends.
-    fn forwarded(&self, class: &[Self]) -> Option<String> {
-        let other = self.forwards?.get(class);
-        other.links().pop().filter(|_| other.number != self.number)
-    }
-
     fn has_answers_in(&self, row: &Row) -> bool {
         let mut answers = row.lessons().iter().flat_map(|lesson| lesson.answers.iter().flatten());
         answers.any(|answer| self.times().contains(&answer.unix_seconds))
@@ -114,19 +109,30 @@ fn class() -> impl Strategy<Value = Vec<Student>> {
         prop::option::weighted(0.15, any::<Index>()),
         select(&FILES[..]),
     );
-    prop::collection::vec(student, 2..8).prop_map(|students| {
-        let numbered = (1001..).zip(students);
-        let students = numbered.map(|(number, (name, is_right, hand_ins, forwards, file))| {
-            Student { number, name, is_right, hand_ins, forwards, file }
+    prop::collection::vec(student, 3..8).prop_map(|drawn| {
+        let numbered = (1001..).zip(&drawn);
+        let students = numbered.map(|(number, &(name, is_right, hand_ins, _, file))| Student {
+            number,
+            name,
+            is_right,
+            hand_ins,
+            forwards: None,
+            file,
         });
-        students.collect()
+        let mut class: Vec<Student> = students.collect();
+        for (own, (.., forwards, _)) in drawn.into_iter().enumerate() {
+            let other =
+                forwards.map(|other| other.index(class.len())).filter(|other| *other != own);
+            class[own].forwards = other.and_then(|other| class[other].links().pop());
+        }
+        class
     })
 }
 
 /// Returns what each student sends, through `wrap`, which gets a number for each link too.
 fn sent<T>(class: &[Student], wrap: impl Fn(&Student, usize, &str) -> T) -> Vec<T> {
     let links = class.iter().flat_map(|student| {
-        let links = student.links().into_iter().chain(student.forwarded(class));
+        let links = student.links().into_iter().chain(student.forwards.clone());
         links.map(move |link| (student, link))
     });
     (10..).zip(links).map(|(count, (student, link))| wrap(student, count, &link)).collect()
@@ -144,20 +150,32 @@ fn files(class: &[Student], path: impl Fn(&Student, usize) -> String) -> Files {
     sent(class, |student, count, link| (path(student, count), link.to_owned()))
 }
 
+fn graded_files(files: &Files) -> Class {
+    let entries = Vec::from_iter(files.iter().map(|(path, text)| (&**path, text.as_bytes())));
+    graded_file(&zipped(&entries))
+}
+
 /// Grades the files, and compares each row with the work of the student whose answers it has.
 #[track_caller]
-fn check(class: &[Student], evidence: Evidence, files: &Files) {
-    let entries = Vec::from_iter(files.iter().map(|(path, text)| (&**path, text.as_bytes())));
-    let graded = graded_file(&zipped(&entries));
+fn check(class: &[Student], (evidence, files): (Evidence, Files)) {
+    let graded = graded_files(&files);
     let (rows, csv) = (graded.rows(), graded.csv());
-    let is_forwarding = class.iter().any(|student| student.forwarded(class).is_some());
+
+    // The rows that count together have the answers of one student.
+    let merged = graded.merged();
+    for together in merge::grouped(&merged, 0..merged.len(), |author| author.student) {
+        let is_in =
+            |student: &&Student| together.iter().any(|row| student.has_answers_in(&rows[*row]));
+        assert_eq!(class.iter().filter(is_in).count(), 1, "rows {together:?}: {csv}");
+    }
+
+    let is_forwarding = class.iter().any(|student| student.forwards.is_some());
     for student in class {
         let own = Vec::from_iter(rows.iter().filter(|row| student.has_answers_in(row)));
         let number = student.number.to_string();
         let mut marks = BTreeSet::new();
         for row in &own {
-            let authors = class.iter().filter(|author| author.has_answers_in(row));
-            assert_eq!((authors.count(), &*row.name), (1, student.name), "{csv}");
+            assert_eq!(row.name, student.name, "{csv}");
             let Totals { right, questions, .. } = row.together.unwrap_or(Totals::of(row.lessons()));
             assert!(questions <= student.earned().1, "{number} got a classmate's work: {csv}");
             marks.insert((right, questions));
@@ -184,89 +202,140 @@ fn check(class: &[Student], evidence: Evidence, files: &Files) {
     }
 }
 
+/// Returns the class's work as mail, and as the exports of forms.
+fn mails_and_forms(class: &[Student]) -> Vec<(Evidence, Files)> {
+    let time = |count| format!("2027-01-03 10:{count}");
+    let letters = |student: &Student| char::from(b'a' + (student.number % 26) as u8);
+    let with_sender = [
+        one_text(class, "", |student, _, link| {
+            let sender = format!("{} <{}@example.org>", student.name, letters(student));
+            format!("From: {sender}\nTo: Teacher\n\n{link}\n\n")
+        }),
+        one_text(class, "时间,邮箱,感想,链接\n", |student, count, link| {
+            let comment = ["Fine", "Hard"][count % 2];
+            format!("１０：{count},{}@example.org,{comment},{link}\n", letters(student))
+        }),
+        one_text(class, "Zeit;Matrikel;Kurs;Link\n", |student, count, link| {
+            format!("{};s{};CS 2400;{link}\n", time(count), student.number)
+        }),
+        one_text(class, "ID,Vollständiger Name,Onlinetext\n", |student, _, link| {
+            format!("Teilnehmer/in{},{},{link}\n", student.number, student.name)
+        }),
+    ];
+    let with_label = [
+        one_text(class, "User,Link\n", |student, _, link| {
+            format!("user{},{link}\n", letters(student))
+        }),
+        one_text(class, "Opiskelijanumero,Linkki\n", |student, _, link| {
+            format!("{},{link}\n", student.number)
+        }),
+    ];
+    let with_sender = with_sender.map(|files| (Evidence::Sender, files));
+    with_sender.into_iter().chain(with_label.map(|files| (Evidence::Label, files))).collect()
+}
+
+/// Returns the class's work in a folder or an account for each student.
+fn folders_and_downloads(class: &[Student]) -> Vec<(Evidence, Files)> {
+    let with_account = [
+        files(class, |Student { name, number, file, .. }, count| {
+            format!("{name}_{number}_assignsubmission_file/{count}_{file}")
+        }),
+        files(class, |student @ Student { number, file, .. }, count| {
+            format!("{}_{number}_50{count}_{file}", student.surname_first())
+        }),
+        files(class, |student @ Student { number, file, .. }, count| {
+            format!("{}{number}_question_77_50{count}_{file}", student.surname_first())
+        }),
+        one_text(class, "Identifier,Full name,Online text\n", |student, _, link| {
+            format!("Participant {},{},{link}\n", student.number, student.name)
+        }),
+    ];
+    let with_label = [
+        files(class, |student, count| format!("{}/{count}.txt", student.number)),
+        files(class, |student, count| format!("{}_{count}.txt", student.number)),
+        files(class, |student, count| format!("submission_9{}/{count}", student.number)),
+        files(class, |student, count| format!("anon_k{}_50{count}_a.txt", student.number)),
+        files(class, |student, count| {
+            format!("Deelnemer_{}_assignsubmission_file/{count}", student.number)
+        }),
+        files(class, |Student { number, file, .. }, count| {
+            format!("Homework 1_{}_{number}_attempt_2027-01-03-12-{count}-00_{file}", number % 2)
+        }),
+    ];
+    let with_account = with_account.map(|files| (Evidence::Account, files));
+    with_account.into_iter().chain(with_label.map(|files| (Evidence::Label, files))).collect()
+}
+
+/// Returns the class's work in forms in which namesakes may differ only in their answers.
+fn lists_and_groups(class: &[Student]) -> Vec<(Evidence, Files)> {
+    let group = |student: &Student| (student.number - class[0].number) / 2;
+    let members = |student: &Student| {
+        let members = class.iter().filter(|other| group(other) == group(student));
+        let names = raftbank_text::list(members.map(|member| member.name));
+        format!("{names} ({})", group(student))
+    };
+    let deliveries = [
+        one_text(class, "", |_, _, link| format!("{link}\n")),
+        one_text(class, "", |_, _, link| format!("The next one is {link}\n")),
+        one_text(class, "", |student, _, link| {
+            format!("From: Tutor <t{}@example.org>\nTo: Teacher\n\n{link}\n\n", group(student))
+        }),
+        one_text(class, "Section,Link\n", |student, _, link| {
+            format!("240{},{link}\n", group(student))
+        }),
+        files(class, |student, count| format!("{}/{count}", student.name)),
+        files(class, |student, count| format!("202{}/{count}", group(student))),
+        files(class, |student, count| format!("Team {}/{count}", group(student))),
+        files(class, |student, count| {
+            format!("{}_{}_assignsubmission_file/{count}", members(student), group(student))
+        }),
+        files(class, |student, count| format!("team_{0}_10{0}_50{count}_a.txt", group(student))),
+    ];
+    deliveries.map(|files| (Evidence::Name, files)).into()
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(effort(16, 300)))]
 
     #[test]
     fn mails_and_forms_give_each_student_their_marks(class in class()) {
-        let time = |count| format!("2027-01-03 10:{count}");
-        let letters = |student: &Student| char::from(b'a' + (student.number % 26) as u8);
-        for files in [
-            one_text(&class, "", |student, _, link| {
-                format!("From: {} <{}@example.org>\nTo: Teacher\n\n{link}\n\n", student.name, letters(student))
-            }),
-            one_text(&class, "时间,邮箱,感想,链接\n", |student, count, link| {
-                format!("１０：{count},{}@example.org,{},{link}\n", letters(student), ["Fine", "Hard"][count % 2])
-            }),
-            one_text(&class, "Zeit;Matrikel;Kurs;Link\n", |student, count, link| {
-                format!("{};s{};CS 2400;{link}\n", time(count), student.number)
-            }),
-            one_text(&class, "ID,Vollständiger Name,Onlinetext\n", |student, _, link| {
-                format!("Teilnehmer/in{},{},{link}\n", student.number, student.name)
-            }),
-        ] {
-            check(&class, Evidence::Sender, &files);
-        }
-        check(&class, Evidence::Label, &one_text(&class, "User,Link\n", |student, _, link| {
-            format!("user{},{link}\n", letters(student))
-        }));
+        mails_and_forms(&class).into_iter().for_each(|delivery| check(&class, delivery));
     }
 
     #[test]
     fn folders_and_downloads_give_each_student_their_marks(class in class()) {
-        for files in [
-            files(&class, |Student { name, number, file, .. }, count| {
-                format!("{name}_{number}_assignsubmission_file/{count}_{file}")
-            }),
-            files(&class, |student @ Student { number, file, .. }, count| {
-                format!("{}_{number}_50{count}_{file}", student.surname_first())
-            }),
-            files(&class, |student @ Student { number, file, .. }, count| {
-                format!("{}{number}_question_77_50{count}_{file}", student.surname_first())
-            }),
-            one_text(&class, "Identifier,Full name,Online text\n", |student, _, link| {
-                format!("Participant {},{},{link}\n", student.number, student.name)
-            }),
-        ] {
-            check(&class, Evidence::Account, &files);
-        }
-        for files in [
-            files(&class, |student, count| format!("{}/{count}.txt", student.number)),
-            files(&class, |student, count| format!("{}_{count}.txt", student.number)),
-            files(&class, |student, count| format!("submission_9{}/{count}", student.number)),
-            files(&class, |student, count| format!("anon_k{}_50{count}_a.txt", student.number)),
-            files(&class, |student, count| format!("Deelnemer_{}_assignsubmission_file/{count}", student.number)),
-            files(&class, |Student { number, file, .. }, count| {
-                format!("Homework 1_{}_{number}_attempt_2027-01-03-12-{count}-00_{file}", number % 2)
-            }),
-        ] {
-            check(&class, Evidence::Label, &files);
-        }
+        folders_and_downloads(&class).into_iter().for_each(|delivery| check(&class, delivery));
     }
 
     #[test]
-    fn lists_and_groups_give_each_student_their_marks(mut class in class()) {
-        // With nothing but a name, only an answer to the same question tells namesakes apart.
-        for student in class.iter_mut().filter(|student| student.hand_ins == HandIns::Once(1)) {
-            student.hand_ins = HandIns::Once(0);
+    fn lists_and_groups_give_each_student_their_marks(class in class()) {
+        lists_and_groups(&class).into_iter().for_each(|delivery| check(&class, delivery));
+    }
+
+    #[test]
+    fn namesakes_with_no_question_in_common_keep_their_own_marks(mut class in class()) {
+        for lesson in [0, 1] {
+            let hand_ins = HandIns::Once(lesson);
+            class[lesson] = Student { name: NAMES[0], hand_ins, ..class[lesson].clone() };
         }
-        // A tutor's address is known by the several names that come from it, so Cy is always there.
-        let by_tutor = |link: &str| format!("From: Tutor <t@example.org>\nTo: Teacher\n\n{link}\n\n");
-        let group = |student: &Student| (student.number - class[0].number) / 2;
-        let members = |student: &Student| {
-            let members = class.iter().filter(|other| group(other) == group(student));
-            let names = raftbank_text::list(members.map(|member| member.name));
-            format!("{names} ({})", group(student))
+        // These two have changed, and so have the links that others could forward.
+        class.iter_mut().for_each(|student| student.forwards = None);
+        lists_and_groups(&class).into_iter().for_each(|delivery| check(&class, delivery));
+    }
+
+    #[test]
+    fn an_unrelated_student_changes_no_other_marks(class in class()) {
+        let unrelated = Student { number: 1020, name: "Cy Fox", forwards: None, ..class[0].clone() };
+        let larger = [&class[..], &[unrelated.clone()]].concat();
+        let marks = |files: &Files| {
+            let rows = graded_files(files).rows().into_iter();
+            let others = rows.filter(|row| row.name != unrelated.name);
+            Vec::from_iter(others.map(|row| (row.source, row.state, row.together)))
         };
-        for files in [
-            one_text(&class, "", |_, _, link| format!("{link}\n")),
-            one_text(&class, "", |_, _, link| format!("The next one is {link}\n")),
-            one_text(&class, &by_tutor(&homework_link("Cy", LESSONS.to_vec())), |_, _, link| by_tutor(link)),
-            files(&class, |student, count| format!("Team {}/{count}", group(student))),
-            files(&class, |student, count| format!("{}_{}_assignsubmission_file/{count}", members(student), group(student))),
-            files(&class, |student, count| format!("team_{0}_10{0}_50{count}_a.txt", group(student))),
-        ] {
-            check(&class, Evidence::Name, &files);
+        for deliveries in [mails_and_forms, folders_and_downloads, lists_and_groups] {
+            for ((_, before), (_, after)) in deliveries(&class).iter().zip(&deliveries(&larger)) {
+                prop_assert!(marks(before) == marks(after), "{}", graded_files(after).csv());
+            }
         }
     }
 }

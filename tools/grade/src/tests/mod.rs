@@ -3,6 +3,7 @@
 mod archives;
 mod classes;
 mod cost;
+mod encodings;
 mod folders;
 mod forms;
 mod homework;
@@ -12,6 +13,7 @@ mod names;
 mod questions;
 mod released;
 mod revisions;
+mod students;
 mod submissions;
 mod wordings;
 
@@ -90,7 +92,7 @@ fn graded_file(bytes: &[u8]) -> Class {
     let mut class = Class::default();
     for file in crate::unpack("f", bytes) {
         match file.text {
-            Ok(text) => class.add(&file.path, &text),
+            Ok(text) => class.add_file(&file.path, &text, file.code_page),
             Err(why) => class.add_unreadable(&file.path, &why.to_string()),
         }
     }

@@ -18,9 +18,8 @@ fn in_list(links: [String; 2]) -> Class {
 
 fn from_one_sender(links: [String; 2]) -> Class {
     let mut class = Class::default();
-    for (sender, link) in ["S", "Student"].iter().zip(links) {
-        class
-            .add(sender, &format!("From: {sender} <s@example.org>\nSubject: Homework\n\n{link}\n"));
+    for link in links {
+        class.add("f", &format!("Email,Link\ns@example.org,{link}\n"));
     }
     finish(&mut class, u64::MAX);
     class
@@ -48,20 +47,6 @@ fn the_more_ties_two_links_together_the_more_their_names_may_differ() {
         let found = [in_list, from_one_sender, in_one_account].map(|wrap| students(wrap, names));
         assert_eq!(found, expected, "{names:?}");
     }
-}
-
-#[test]
-fn a_name_alone_joins_no_links_that_answer_one_question_differently() {
-    let first = link("Wei Li", "terms", 10);
-    let joined = in_list([first.clone(), link("Wei Li", "paid_twice", 20)]).rows();
-    assert!(joined[0].short_notes == ["together 2 of 2 right"] && joined[1].together.is_some());
-
-    let apart = in_list([first, link("Wei Li", "terms", 20)]).rows();
-    assert_eq!(
-        apart[0].notes,
-        ["same name as f:2 (each counts alone, since they may be two students)"]
-    );
-    assert_eq!(apart[1].together, None);
 }
 
 #[test]

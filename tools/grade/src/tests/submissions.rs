@@ -115,12 +115,10 @@ fn the_links_of_a_message_are_joined_only_under_one_name() {
     assert_rows(&saved(ADA, &rest("Bob")), &[(ADA, RIGHT); 2]);
     assert_eq!(graded(&saved(ADA, &rest("Bob"))).rows()[1].short_notes, ["several names"]);
 
+    // A link that was cut has no name, and may be anybody's.
     let whole = rest("Ada");
-    let summaries = summaries(&graded(&saved(ADA, &whole[..whole.len() - 9])));
-    assert!(
-        matches!(&summaries[..], [only] if only.starts_with("1 of 1 right; a lesson cannot be read")),
-        "{summaries:?}"
-    );
+    let rows = graded(&saved(ADA, &whole[..whole.len() - 9])).rows();
+    assert_eq!(Vec::from_iter(rows.iter().map(Row::is_fully_read)), [true, false]);
 }
 
 #[test]
@@ -143,11 +141,4 @@ fn a_mail_without_a_row_has_a_remark() {
         assert_eq!(class.rows().len(), 1);
         assert!(class.remarks().concat().contains(remark), "{:?}", class.remarks());
     }
-}
-
-#[test]
-fn one_mails_encoding_does_not_garble_another() {
-    let file =
-        crate::unpack("f", &[saved("Zoë", "").as_bytes(), b"Gr\xfc\xdfe"].concat()).remove(0);
-    assert_eq!((file.text, file.note), (Ok(saved("Zoë", "") + "Grüße"), None));
 }

@@ -37,7 +37,7 @@ pub(super) fn class(json: &str) -> Gradebook {
 
 fn source(StoredSource { name, content, note }: StoredSource) -> Source {
     let content = match content {
-        StoredContent::Ok(text) => Content::Text(text),
+        StoredContent::Ok(text) => Content::Text(text, None),
         StoredContent::Err(why) => Content::Unreadable(why),
         StoredContent::Files(files) => Content::Files(files.into_iter().map(source).collect()),
     };

@@ -1,6 +1,7 @@
 //! One file, folder or paste of links.
 
 use raftbank_grade::{Class, TextFile, hides_work, unpack};
+use raftbank_input::CodePage;
 
 const NOT_READ: &str = "the browser could not read it";
 
@@ -9,13 +10,14 @@ const NOT_READ: &str = "the browser could not read it";
 pub(crate) struct Source {
     pub name: String,
     pub content: Content,
-    /// A sentence on the file's encoding, if that was guessed.
+    /// A sentence for the user, if its name may be garbled or its text incomplete.
     pub note: Option<String>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Content {
-    Text(String),
+    /// The text, and the encoding that was taken for it unless that is Unicode.
+    Text(String, Option<CodePage>),
     /// The reason why there is no text.
     Unreadable(String),
     /// The files of a folder or a ZIP file.
@@ -26,13 +28,11 @@ impl Source {
     /// Reads a file. `bytes` is `None` if the browser could not read it.
     pub(super) fn of_file(name: &str, bytes: Option<&[u8]>) -> Self {
         let Some(bytes) = bytes else { return Self::unreadable(name, NOT_READ) };
-        let files =
-            unpack(name, bytes).into_iter().map(|TextFile { path, text, note, .. }| match text {
-                Ok(text) => {
-                    Self { name: path, content: Content::Text(text), note: note.map(str::to_owned) }
-                }
-                Err(why) => Self::unreadable(&path, &why.to_string()),
-            });
+        let files = unpack(name, bytes).into_iter();
+        let files = files.map(|TextFile { path, text, code_page, note }| match text {
+            Ok(text) => Self { name: path, content: Content::Text(text, code_page), note },
+            Err(why) => Self::unreadable(&path, &why.to_string()),
+        });
         Self::of_files(name, files.collect())
     }
 
@@ -58,7 +58,7 @@ impl Source {
     /// Returns the bytes of text in it.
     pub(super) fn size(&self) -> usize {
         match &self.content {
-            Content::Text(text) => text.len(),
+            Content::Text(text, _) => text.len(),
             Content::Unreadable(_) => 0,
             Content::Files(files) => files.iter().map(Self::size).sum(),
         }
@@ -74,7 +74,7 @@ impl Source {
 
     pub(super) fn add_to(&self, class: &mut Class) {
         match &self.content {
-            Content::Text(text) => class.add(&self.name, text),
+            Content::Text(text, code_page) => class.add_file(&self.name, text, *code_page),
             Content::Unreadable(why) => class.add_unreadable(&self.name, why),
             Content::Files(files) => files.iter().for_each(|file| file.add_to(class)),
         }
