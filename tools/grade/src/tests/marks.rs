@@ -326,7 +326,7 @@ proptest! {
     #[test]
     fn an_unrelated_student_changes_no_other_marks(class in class()) {
         let unrelated = Student { number: 1020, name: "Cy Fox", forwards: None, ..class[0].clone() };
-        let larger = [&class[..], &[unrelated.clone()]].concat();
+        let larger = [&class[..], std::slice::from_ref(&unrelated)].concat();
         let marks = |files: &Files| {
             let rows = graded_files(files).rows().into_iter();
             let others = rows.filter(|row| row.name != unrelated.name);
