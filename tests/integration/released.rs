@@ -42,7 +42,8 @@ fn expected(release: &str) -> Value {
 }
 
 fn unpack(link: &str) -> String {
-    link::read_text(link.trim().rsplit("#run=").next().unwrap()).unwrap()
+    let parameters = link.trim().rsplit("#run=").next().unwrap();
+    link::read_text(parameters.split('&').next().unwrap()).unwrap()
 }
 
 fn links(path: &str) -> Vec<(String, String)> {
@@ -177,9 +178,13 @@ fn a_run_of_revision_4_keeps_its_violation() {
 fn a_run_and_a_lesson_are_the_same_in_a_file_and_in_a_link() {
     let linked = Run::from_json(&unpack(&read("3a1f8f4d/faults.link"))).unwrap();
     assert_eq!(Run::from_json(&read("3a1f8f4d/faults.run.json")), Ok(linked));
-    for release in ["3a1f8f4d", "21ce56d3"] {
+    for (release, link) in [
+        ("3a1f8f4d", "lesson_text.link"),
+        ("21ce56d3", "lesson_text.link"),
+        ("d0325c0d", "lesson.link"),
+    ] {
         let file = |name| read(&format!("{release}/{name}"));
-        assert_eq!(unpack(&file("lesson_text.link")), file("lesson.txt"), "{release}");
+        assert_eq!(unpack(&file(link)), file("lesson.txt"), "{release}");
     }
 }
 

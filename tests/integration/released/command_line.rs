@@ -15,8 +15,19 @@ use std::process::Command;
 const RELEASES: [&str; 2] = ["b2d0f07", "610e3e1"];
 
 /// JSON fields whose values may change, but not their types: prose and measured time.
-const UNSTABLE_VALUES: [&str; 9] =
-    ["headline", "next", "print", "proves", "read_as", "reason", "seconds", "summary", "text"];
+const UNSTABLE_VALUES: [&str; 11] = [
+    "caveat",
+    "headline",
+    "next",
+    "print",
+    "proves",
+    "read_as",
+    "reason",
+    "seconds",
+    "summary",
+    "text",
+    "time_zone",
+];
 
 pub(super) fn folder(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(path)
@@ -260,6 +271,20 @@ fn homework_solutions_and_classes_get_the_same_grades() {
     assert_same_csv("21ce56d3", "twice.mbox", "twice.expected.csv", 3);
 }
 
+#[test]
+fn the_link_of_each_workbook_keeps_its_marks() {
+    for (file, marks) in [
+        ("ada", ["Ada Müller", "right right wrong", "2"]),
+        ("ada_second_browser", ["Ada Müller", "right wrong", "1"]),
+        ("ben", ["Ben", "wrong unanswered skipped right", "1"]),
+    ] {
+        let rows =
+            csv_rows(&run("d0325c0d", &["grade", "--csv", &format!("homework/{file}.link")]));
+        assert_eq!(rows.len(), 1, "{file}");
+        assert_eq!(["name", "answers", "right"].map(|column| &rows[0][column]), marks, "{file}");
+    }
+}
+
 /// The lesson's own expectations decide the exit code.
 #[test]
 fn lessons_in_the_syntax_of_a_release_play() {
@@ -273,6 +298,7 @@ fn lessons_in_the_syntax_of_a_release_play() {
         ("ecdc76fc", "lesson.txt"),
         ("ecdc76fc", "challenge_actions.txt"),
         ("ecdc76fc", "challenge_leader.txt"),
+        ("d0325c0d", "challenge.txt"),
     ] {
         run(release, &["run", file]);
     }
@@ -307,6 +333,18 @@ fn a_scenario_writes_the_same_state_files() {
     for file in ["S1-state.json", "S2-state.json", "S3-state.json"] {
         let written = fs::read_to_string(state.path().join(file)).unwrap();
         assert_extends_file(&written, &format!("21ce56d3/state/{file}"));
+    }
+}
+
+/// With another lineage, the new files would prove no lie against the released ones.
+#[test]
+fn a_lie_writes_the_same_evidence_and_the_same_lineage() {
+    let out = tempfile::tempdir().unwrap();
+    let path = out.path().to_str().unwrap();
+    run_in(&folder("d0325c0d"), &["run", "lie.txt", "--evidence", path, "--state", path], 1);
+    for file in ["lie/Alice-1.json", "lie/S1.json", "lie/S2.json", "lie/S3.json", "S2-state.json"] {
+        let written = fs::read_to_string(out.path().join(file.trim_start_matches("lie/"))).unwrap();
+        assert_extends_file(&written, &format!("d0325c0d/{file}"));
     }
 }
 

@@ -71,9 +71,12 @@ fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
     assert_eq!(balances(&simulation), bank["balances"], "{release} {name}");
     assert_eq!(simulation.checkers().violations().count(), 0, "{release} {name}");
 
-    // The banks of 0.4.0 have every rule on, and no such field.
+    // The banks of 0.4.0 have every rule on, and no such field. Those of 0.9.0 list every rule that
+    // differs from its default.
     let rules_off: Vec<_> = world.config().rules.off().map(Rule::name).collect();
-    let expected_off = bank["rules_off"].as_array().cloned().unwrap_or_default();
+    let listed = bank["rules_off"].as_array().or(bank["rules"].as_array());
+    let mut expected_off = listed.cloned().unwrap_or_default();
+    expected_off.retain(|rule| rule != "signatures");
     assert_eq!(expected_off, rules_off, "{release} {name}");
 
     // The new leader has added a block, so the stored chain ends below the tip.
@@ -105,7 +108,7 @@ fn archive(release: &str, store: &str) -> BTreeMap<String, String> {
 
 #[test]
 fn every_bank_of_a_profile_starts_with_its_chain() {
-    for release in PROFILE_RELEASES {
+    for release in PROFILE_RELEASES.into_iter().chain(["d0325c0d"]) {
         let open_keys = saved_keys(release);
         let open_entry: Value = serde_json::from_str(&open_keys["raftbank/entry"]).unwrap();
         assert_starts_as_expected(release, &open_entry["name"], open_keys);

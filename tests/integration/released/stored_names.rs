@@ -1,5 +1,5 @@
 //! Tests of the files of release 0.8.0, which have every stored name: each action, setting, rule and
-//! condition, and each field of the program's output.
+//! condition, and each field of the program's output. Release 0.9.0 adds a table of commands.
 
 use super::command_line::{
     assert_extends, assert_extends_file, assert_has_fields, csv_rows, folder, run_in,
@@ -77,9 +77,9 @@ fn every_typed_scenario_and_every_link_gives_its_run() {
     assert_eq!(count, 20);
 }
 
-/// Runs the rows of `commands.tsv` whose arguments are chosen, and compares each output.
-fn assert_same_outputs(is_chosen: impl Fn(&str) -> bool, count: usize) {
-    let table = sample("commands.tsv");
+/// Runs the rows of a release's `commands.tsv` whose arguments are chosen, and compares each output.
+fn assert_same_outputs(release: &str, is_chosen: impl Fn(&str) -> bool, count: usize) {
+    let table = read(&format!("{release}/commands.tsv"));
     let rows = table.lines().skip(1).map(|row| row.split('\t').collect::<Vec<_>>());
     let rows: Vec<_> = rows.filter(|row| is_chosen(row[2])).collect();
     assert_eq!(rows.len(), count);
@@ -94,12 +94,13 @@ fn assert_same_outputs(is_chosen: impl Fn(&str) -> bool, count: usize) {
         let arguments: Vec<_> = words
             .map(|word| if word == "out" { out.path().to_str().unwrap() } else { word })
             .collect();
-        assert_same_output(&run(&arguments, row[1].parse().unwrap()), row[0]);
+        let output = run_in(&folder(release), &arguments, row[1].parse().unwrap());
+        assert_same_output(&output, release, row[0]);
     }
 }
 
-fn assert_same_output(output: &str, file: &str) {
-    let released = sample(file);
+fn assert_same_output(output: &str, release: &str, file: &str) {
+    let released = read(&format!("{release}/{file}"));
     let name = file.trim_start_matches("expected/");
     if name.ends_with(".text.txt") {
         assert_eq!(output, released, "{file}");
@@ -120,6 +121,11 @@ fn assert_same_output(output: &str, file: &str) {
                 continue;
             }
             for (column, cell) in &released {
+                // From 0.9.0 on, a note counts the lessons of the course, which may change.
+                if column == "notes" && release != RELEASE {
+                    assert_eq!(row[column].is_empty(), cell.is_empty(), "{file}: {row:?}");
+                    continue;
+                }
                 assert_eq!(row.get(column), Some(cell), "{column} of {file}: {released:?}");
             }
         }
@@ -130,13 +136,22 @@ fn assert_same_output(output: &str, file: &str) {
             assert_has_fields(&parse(line), &parse(released), file);
         }
     } else {
-        assert_extends_file(output, &format!("{RELEASE}/{file}"));
+        assert_extends_file(output, &format!("{release}/{file}"));
     }
 }
 
 #[test]
 fn the_commands_print_what_they_printed() {
-    assert_same_outputs(|line| !line.starts_with("test") && !line.contains("own_names"), 34);
+    assert_same_outputs(
+        RELEASE,
+        |line| !line.starts_with("test") && !line.contains("own_names"),
+        34,
+    );
+}
+
+#[test]
+fn the_commands_of_release_0_9_print_what_they_printed() {
+    assert_same_outputs("d0325c0d", |_| true, 9);
 }
 
 /// The release added its euros to its dollars.
@@ -147,14 +162,14 @@ fn the_file_with_two_currencies_plays_once_it_has_one() {
     fs::write(copy.path().join("one.csv"), sample("payments/own_names.csv").replace('$', "€"))
         .unwrap();
     let output = run_in(copy.path(), &["run", "one.csv", "--servers", "3", "--balance", "40"], 0);
-    assert_same_output(&output, "expected/own_names.txt");
+    assert_same_output(&output, RELEASE, "expected/own_names.txt");
 }
 
 #[cfg(unix)]
 #[test]
 #[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn the_tester_prints_what_it_printed() {
-    assert_same_outputs(|line| line.starts_with("test"), 2);
+    assert_same_outputs(RELEASE, |line| line.starts_with("test"), 2);
 }
 
 #[test]

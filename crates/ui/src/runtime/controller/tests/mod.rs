@@ -14,6 +14,7 @@ mod lessons;
 mod logs;
 mod playback;
 mod pointing;
+mod released;
 mod revisions;
 mod settings;
 mod sidebar_style;
