@@ -3,6 +3,8 @@
 
 use crate::line_endings::LineEndings;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use std::fmt;
 
 /// The number of bytes that choose a large file's encoding.
 const SAMPLE_BYTES: usize = 16 << 10;
@@ -17,18 +19,49 @@ pub struct Decoder {
     line_endings: LineEndings,
 }
 
+/// The encoding that was taken for a file that is not in Unicode. It is displayed as a sentence for
+/// an error, since it is a guess, and a wrong one may be the error's cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CodePage(&'static Encoding);
+
 /// Decodes a whole file, and ends its lines with `\n`.
 pub fn text(bytes: &[u8]) -> String {
-    // The detector takes a third of a second for a megabyte, so it reads no more than it needs.
-    let sample = match str::from_utf8(bytes) {
-        Ok(text) => return crate::normalize(text),
-        Err(error) => &bytes[..bytes.len().min(error.valid_up_to() + SAMPLE_BYTES)],
-    };
-    let text = decode(&mut decoder_for(sample, sample.len() == bytes.len()), bytes, true);
-    LineEndings::default().convert(text, true)
+    let (text, ..) = encoding_of(bytes).decode(bytes);
+    LineEndings::default().convert(text.into_owned(), true)
+}
+
+/// Returns the code page in which [`text`] reads a file, unless the file is in Unicode.
+pub fn code_page(bytes: &[u8]) -> Option<CodePage> {
+    CodePage::of(Encoding::for_bom(bytes).map_or_else(|| encoding_of(bytes), |(marked, _)| marked))
+}
+
+impl CodePage {
+    fn of(encoding: &'static Encoding) -> Option<Self> {
+        (![UTF_8, UTF_16LE, UTF_16BE].contains(&encoding)).then_some(Self(encoding))
+    }
+
+    /// Returns its name, such as `windows-1250`.
+    pub fn name(self) -> &'static str {
+        self.0.name()
+    }
+}
+
+impl fmt::Display for CodePage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = self.name();
+        write!(
+            f,
+            "The file is not in UTF-8, and was read as {name}. If that is wrong, save it as UTF-8."
+        )
+    }
 }
 
 impl Decoder {
+    /// Returns the code page that was taken, unless the file is in Unicode.
+    pub fn code_page(&self) -> Option<CodePage> {
+        CodePage::of(self.decoder.as_ref()?.encoding())
+    }
+
     /// Returns the text that this piece completes. The last piece flushes what was held back.
     pub fn decode(&mut self, piece: &[u8], is_last: bool) -> String {
         let text = match &mut self.decoder {
@@ -39,8 +72,7 @@ impl Decoder {
                     return String::new();
                 }
                 let start = std::mem::take(&mut self.start);
-                let sample = &start[..start.len().min(SAMPLE_BYTES)];
-                let decoder = decoder_for(sample, sample.len() == start.len());
+                let decoder = guess(&start[..start.len().min(SAMPLE_BYTES)]).new_decoder();
                 decode(self.decoder.insert(decoder), &start, is_last)
             }
         };
@@ -48,12 +80,20 @@ impl Decoder {
     }
 }
 
-fn decoder_for(sample: &[u8], is_whole: bool) -> encoding_rs::Decoder {
+fn encoding_of(bytes: &[u8]) -> &'static Encoding {
+    // The detector takes a third of a second for a megabyte, so it reads no more than it needs.
+    match str::from_utf8(bytes) {
+        Ok(_) => UTF_8,
+        Err(error) => guess(&bytes[..bytes.len().min(error.valid_up_to() + SAMPLE_BYTES)]),
+    }
+}
+
+fn guess(sample: &[u8]) -> &'static Encoding {
     // The escapes of ISO-2022-JP are those of a terminal's colours too.
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(sample, is_whole);
-    // A short file says little about its language. With this domain, a doubt goes to Windows-1252.
-    detector.guess(Some(b"uk"), Utf8Detection::Allow).new_decoder()
+    // A file may be cut within its last letter, so the detector is never told that it has ended.
+    detector.feed(sample, false);
+    detector.guess(None, Utf8Detection::Allow)
 }
 
 fn decode(decoder: &mut encoding_rs::Decoder, bytes: &[u8], is_last: bool) -> String {

@@ -11,8 +11,8 @@
 //!
 //! # Caveats
 //!
-//! - A file does not name its code page. Those of Central Europe and Turkey are taken for
-//!   Windows-1252, and so may any other in a very short file. That changes how names look.
+//! - A file does not name its code page, and a short one says little about it. A wrong guess changes
+//!   how names look, or makes an amount unreadable. An error therefore names the [`CodePage`].
 
 mod decoder;
 mod line_endings;
@@ -20,7 +20,7 @@ mod link;
 #[cfg(test)]
 mod tests;
 
-pub use decoder::{Decoder, text};
+pub use decoder::{CodePage, Decoder, code_page, text};
 pub use link::repair_fragment;
 pub use link::{Fragment, Link, LinkOptions, Pair};
 

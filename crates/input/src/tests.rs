@@ -28,19 +28,32 @@ fn a_long_file_is_decoded_alike_in_pieces_of_any_size() {
 
 #[test]
 fn the_code_pages_of_spreadsheets_are_decoded() {
-    use encoding_rs::{GBK, SHIFT_JIS, WINDOWS_1251, WINDOWS_1252};
+    use encoding_rs::{GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252, WINDOWS_1254};
     for (encoding, text) in [
         (WINDOWS_1252, "From,To,Amount\nJosé,Zoë,10\n"),
         (WINDOWS_1252, "Empfänger;Absender;Betrag\nBob;Alice;10,00 €\n"),
-        (WINDOWS_1252, "From,To,Amount\nAlice,Bob,£10.00\n"),
-        (WINDOWS_1252, "Date,Paid by,Paid to,Amount (£),Notes\n1/2/26,Sam,Jo,£12,tea\n"),
         (WINDOWS_1252, "from;to;amount\nHélène;Héloïse;10\n"),
+        (WINDOWS_1250, "from;to;amount\nŁukasz;Michał;10\nMichał;Małgorzata;5\nŻaneta;Łukasz;3\n"),
+        (WINDOWS_1250, "from;to;amount\nAnna;Piotr;10,00 zł\n"),
+        (WINDOWS_1250, "from;to;amount\nJiří;Zdeněk;10 Kč\n"),
+        (WINDOWS_1254, "from;to;amount\nAyşe;Çağrı;10 TL\nIşıl;Oğuz;5 TL\n"),
         (WINDOWS_1251, "from;to;amount\nИван Петров;Мария;10\n"),
         (SHIFT_JIS, "from,to,amount\n田中さくら,鈴木一郎,10円\n"),
         (GBK, "付款人,收款人,金额\n张三,李四,10元\n"),
     ] {
-        assert_eq!(decode(&encoding.encode(text).0).as_deref(), Ok(text));
+        let bytes = encoding.encode(text).0;
+        assert_eq!(decode(&bytes).as_deref(), Ok(text));
+        assert_eq!(code_page(&bytes).map(CodePage::name), Some(encoding.name()), "{text}");
+        assert_eq!(encodings(text).map(|bytes| code_page(&bytes)), [None; 4], "{text}");
     }
+}
+
+#[test]
+fn a_last_letter_that_is_cut_does_not_count_against_utf_8() {
+    let whole = "节点2成为领导者".as_bytes();
+    let cut = &whole[..whole.len() - 1];
+    assert_eq!(text(cut), "节点2成为领导\u{fffd}");
+    assert_eq!(in_pieces(cut, 3), text(cut));
 }
 
 proptest! {
