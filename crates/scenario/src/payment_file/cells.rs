@@ -28,8 +28,10 @@ pub(super) struct Line<'a> {
     /// The line's number, starting at 1.
     pub number: usize,
     pub written: &'a str,
-    /// The line without a comment at its end, and without brackets around it.
+    /// The line without brackets around it.
     pub content: String,
+    /// Whether the line begins with a `#` that may make it a comment. It may still be the header.
+    pub has_hash: bool,
 }
 
 /// The cells of a line, or of several if a quoted cell runs over them.
@@ -58,11 +60,13 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Result<Line<'_>, Payment
     };
     let lines = (1..).zip(text.lines()).filter(move |(_, written)| !is_blank(written));
     lines.map(|(number, written)| {
+        let mut line = Line { number, written, content: String::new(), has_hash: false };
         if written.len() > LINE_BYTES_MAX {
-            return Err(Problem::LongLine.at(&Line { number, written, content: String::new() }));
+            return Err(Problem::LongLine.at(&line));
         }
-        let plain = plain(written);
-        Ok(Line { number, written, content: without_brackets(without_comment(&plain)).to_owned() })
+        line.content = without_brackets(&plain(written)).to_owned();
+        line.has_hash = line.text().starts_with('#');
+        Ok(line)
     })
 }
 
@@ -114,7 +118,7 @@ fn without_brackets(text: &str) -> &str {
 pub(super) fn rows<'a>(lines: &'a [Line<'a>], separator: Separator) -> Vec<Row<'a>> {
     let delimiter = if let Delimiter(delimiter) = separator { delimiter } else { ' ' };
     // The space keeps the reader from skipping a line that has become empty.
-    let text: String = lines.iter().map(|line| as_csv(&line.content, delimiter) + " \n").collect();
+    let text: String = lines.iter().map(|line| as_csv(line, delimiter) + " \n").collect();
     let mut builder = csv::ReaderBuilder::new();
     builder.delimiter(delimiter as u8).has_headers(false).flexible(true);
     let mut reader = builder.from_reader(text.as_bytes());
@@ -137,9 +141,9 @@ pub(super) fn rows<'a>(lines: &'a [Line<'a>], separator: Separator) -> Vec<Row<'
 }
 
 /// Undoes what people type and CSV does not allow: spaces before a quote, and gaps as separators.
-fn as_csv(content: &str, delimiter: char) -> String {
+fn as_csv(Line { content, has_hash, .. }: &Line, delimiter: char) -> String {
     // A quote in a comment must not swallow the lines below it.
-    if content.starts_with("# ") {
+    if *has_hash && content.starts_with("# ") {
         return content.replace('"', "");
     }
     let aligned: Vec<_> =
@@ -216,8 +220,10 @@ impl Line<'_> {
         words.filter(|word| !word.is_empty()).collect()
     }
 
-    /// Whether the line begins with a `#` outside quotes. It may still be a row or the header.
-    pub(super) fn has_hash(&self) -> bool {
-        self.text().starts_with('#')
+    /// Removes the comment at its end, if it has one.
+    pub(super) fn remove_comment(&mut self) {
+        if self.content.contains('#') {
+            self.content = without_brackets(without_comment(&plain(self.written))).to_owned();
+        }
     }
 }

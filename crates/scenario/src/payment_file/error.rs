@@ -6,7 +6,7 @@ use super::header::Column;
 use raftbank_bank::bank::AmountError;
 use raftbank_bank::bank::history::HistoryError;
 use raftbank_bank::base::{MAX_CLIENTS, quote};
-use raftbank_text::thousands;
+use raftbank_text::{list, plural, thousands};
 
 pub(super) type Result<T, E = Problem> = std::result::Result<T, E>;
 
@@ -19,6 +19,12 @@ pub enum PaymentFileError {
     Empty,
     #[error("line {line}: a file has at most {} payments", thousands(MAX_PAYMENTS as u64))]
     TooMany { line: usize },
+    #[error(
+        "line {line}: the dates in the column {column} may run backwards, and the order decides whether \
+         this payment is covered. Sort the rows, oldest first. To play them as they stand, call the \
+         column 'note'"
+    )]
+    Order { line: usize, column: String },
     #[error("line {line}, '{text}': {problem}")]
     Line { line: usize, text: String, problem: Problem },
 }
@@ -40,6 +46,21 @@ pub enum Problem {
          'from', one 'to' and one 'amount'. If this line is a title, add such a header below it"
     )]
     UnclearHeader,
+    #[error(
+        "as a header, this does not name the {}: call {} {}",
+        list(.0),
+        plural(.0.len(), "that column", "those columns"),
+        list(.0.iter().map(|column| format!("'{}'", column.heading())))
+    )]
+    NotNamed(Vec<Column>),
+    #[error(
+        "the rows below this header lack a cell for each heading: separate the cells with commas"
+    )]
+    Misaligned,
+    #[error("write only a payment here, like 'Alice pays Bob 10'. Put '# ' before a remark")]
+    Sentence,
+    #[error("several columns name the {0}: keep one, and delete the others or call them 'note'")]
+    NamedTwice(Column),
     #[error("this payment stands above the header: move the header up")]
     AboveHeader,
     #[error("this is a second header, unlike the first: keep one, above all payments")]
@@ -78,8 +99,12 @@ pub enum Problem {
         "a comma may have cut its amount in two: enter a whole number using digits only, such as 1000"
     )]
     SplitAmount,
-    #[error("it says '{0}', so it may not be meant to be paid: remove the line, or that word")]
-    Unpaid(String),
+    #[error(
+        "the column {column} {} here, and may change what a row means. Remove the rows that are no \
+         payments, and then delete the column or call it 'note'",
+        if cell.is_empty() { "is empty".to_owned() } else { format!("has '{cell}'") }
+    )]
+    UnknownColumn { column: String, cell: String },
     #[error("the cell of the {0} is empty")]
     EmptyCell(Column),
     #[error("'{0}' is a spreadsheet's error value: correct the formula, and save the file again")]

@@ -4,6 +4,7 @@
 //! a longer list would only move the point at which the reader is wrong.
 
 use super::currency::Currencies;
+use super::error::Problem;
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,20 +17,23 @@ use Column::{Amount, Payer, Receiver};
 
 pub(super) const COLUMNS: [Column; 3] = [Payer, Receiver, Amount];
 
-/// The names of the [`COLUMNS`] in English, German, French, Spanish and Chinese.
+/// The names of the [`COLUMNS`] in English, German, French, Spanish, Polish, Czech, Turkish and Chinese.
 const NAMES: [&str; 3] = [
     "from, sender, payer, payor, source, src, origin, paid by, sent by, \
      von, absender, zahler, auftraggeber, zahlungspflichtiger, quellkonto, \
-     de, payeur, expéditeur, émetteur, origen, remitente, emisor, pagador, ordenante, 付款人, 付款方",
+     de, payeur, expéditeur, émetteur, origen, remitente, emisor, pagador, ordenante, \
+     nadawca, plátce, gönderen, 付款人, 付款方",
     "to, receiver, recipient, payee, beneficiary, destination, dest, dst, target, paid to, sent to, \
      received by, an, nach, empfänger, zahlungsempfänger, zielkonto, \
-     à, vers, destinataire, bénéficiaire, a, para, destino, destinatario, receptor, beneficiario, 收款人, 收款方",
-    "amount, amt, value, sum, coins, amount paid, amount to pay, payment amount, \
-     betrag, montant, importe, monto, cantidad, valor, 金额",
+     à, vers, destinataire, bénéficiaire, a, para, destino, destinatario, receptor, beneficiario, \
+     odbiorca, příjemce, alıcı, 收款人, 收款方",
+    "amount, amt, value, sum, coins, amount paid, amount to pay, payment amount, total, \
+     total amount, amount total, \
+     betrag, montant, importe, monto, cantidad, valor, kwota, částka, tutar, 金额",
 ];
 
 /// The words that may follow a name, as in `From account` and `payer_id`.
-const SUFFIXES: [&str; 6] = ["account", "name", "id", "number", "no", "konto"];
+const SUFFIXES: [&str; 7] = ["account", "name", "user", "id", "number", "no", "konto"];
 
 /// Returns the positions of the payer, the receiver and the amount, if one cell names each.
 pub(super) fn positions(cells: &[impl AsRef<str>]) -> Option<[usize; 3]> {
@@ -41,6 +45,19 @@ pub(super) fn positions(cells: &[impl AsRef<str>]) -> Option<[usize; 3]> {
     Some([only(Payer)?, only(Receiver)?, only(Amount)?])
 }
 
+/// Returns what keeps some cells from being a header.
+pub(super) fn problem(cells: &[String]) -> Problem {
+    let headings = |column| cells.iter().filter(move |cell| Column::named(cell) == Some(column));
+    let missing =
+        Vec::from_iter(COLUMNS.into_iter().filter(|column| headings(*column).count() == 0));
+    match COLUMNS.into_iter().find(|column| headings(*column).count() > 1) {
+        Some(column) => Problem::NamedTwice(column),
+        None if missing.is_empty() => Problem::Misaligned,
+        None if missing == COLUMNS => Problem::UnclearHeader,
+        None => Problem::NotNamed(missing),
+    }
+}
+
 /// Returns the currency in a heading such as `Amount (USD)`.
 pub(super) fn currency(cell: &str) -> Option<&str> {
     let mut words = cell.rsplit([' ', '_', '(', ')', '[', ']']).filter(|word| !word.is_empty());
@@ -48,19 +65,20 @@ pub(super) fn currency(cell: &str) -> Option<&str> {
 }
 
 impl Column {
+    /// Returns its usual heading.
+    pub(super) fn heading(self) -> &'static str {
+        NAMES[self as usize].split(',').next().unwrap_or_default()
+    }
+
     /// Returns the column that a cell names, whatever its case and punctuation are.
     pub(super) fn named(cell: &str) -> Option<Self> {
         let named = |name: &str| {
-            let is_named = |column: &Self| {
-                NAMES[*column as usize].split(", ").any(|known| letters(known).eq(name.chars()))
-            };
-            COLUMNS.into_iter().find(is_named)
+            COLUMNS.into_iter().find(|column| is_listed(NAMES[*column as usize], name))
         };
         let cell = cell.split(" # ").next().filter(|cell| cell.len() < 40)?;
         let unit = currency(cell).and_then(|currency| cell.rsplit_once(currency));
         if let Some((name, _)) = unit.filter(|(name, _)| !name.is_empty()) {
-            let name: String = letters(name.trim_end_matches(" in ")).collect();
-            return named(&name).filter(|named| *named == Amount);
+            return named(name.trim_end_matches(" in ")).filter(|named| *named == Amount);
         }
         let whole: String = letters(cell).collect();
         let mut name = whole.as_str();
@@ -71,6 +89,11 @@ impl Column {
         let name = Some(name).filter(|name| name.len() > 1);
         named(&whole).or_else(|| named(name?).filter(|named| *named != Amount))
     }
+}
+
+/// Whether a cell is in a list such as `paid by, sent by`, whatever its case and punctuation are.
+pub(super) fn is_listed(list: &str, cell: &str) -> bool {
+    list.split(", ").any(|known| letters(known).eq(letters(cell)))
 }
 
 fn letters(text: &str) -> impl Iterator<Item = char> {

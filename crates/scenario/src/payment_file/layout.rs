@@ -3,8 +3,10 @@
 use super::accounts::{is_name, is_number};
 use super::amount::{self, is_numeric};
 use super::cells::{self, Line, Row, Separator};
+use super::columns::{is_memo, is_unticked};
 use super::error::Problem;
 use super::header::{self, COLUMNS};
+use super::sentence;
 use raftbank_bank::base::quote;
 
 /// The number of lines in which the header is sought, and the number that choose the separator.
@@ -25,7 +27,7 @@ pub(super) struct Layout<'a> {
 /// Returns the positions of the three columns, if a row is a header.
 pub(super) fn header_positions(row: &Row) -> Option<[usize; 3]> {
     // In `from Alice to Bob amount 5`, and in a comment's sentence, the names head no columns.
-    let is_prose = !row.is_delimited() && row.line().has_hash() && row.cells.len() > 3;
+    let is_prose = !row.is_delimited() && row.line().has_hash && row.cells.len() > 3;
     if is_prose || row.filled().into_iter().any(is_numeric) {
         return None;
     }
@@ -45,16 +47,53 @@ fn is_sentence(row: &Row, lines: &[Line]) -> bool {
 
 /// Returns the rows of the first [`LEADING_LINES`].
 fn leading<'a>(lines: &'a [Line<'a>], separator: Separator) -> Vec<Row<'a>> {
-    let mut counted = (0..lines.len()).filter(|position| !lines[*position].has_hash());
+    let mut counted = (0..lines.len()).filter(|position| !lines[*position].has_hash);
     cells::rows(&lines[..counted.nth(LEADING_LINES).unwrap_or(lines.len())], separator)
 }
 
 fn find_header<'a>(lines: &'a [Line<'a>]) -> Option<Row<'a>> {
     let rows = Separator::ALL.into_iter().flat_map(|separator| leading(lines, separator));
     let headers = rows.filter(|row| header_positions(row).is_some() && !is_sentence(row, lines));
-    headers.min_by_key(|row| {
-        (!row.is_delimited() && row.cells.len() > 3, row.line().has_hash(), row.line().number)
-    })
+    let header = headers.min_by_key(|row| {
+        (!row.is_delimited() && row.cells.len() > 3, row.line().has_hash, row.line().number)
+    });
+    header_of_pandas(lines).or(header)
+}
+
+/// Returns the header of a table that pandas has printed. It has no heading above its index, which
+/// begins at the margin, and single spaces may separate its headings.
+fn header_of_pandas<'a>(lines: &'a [Line<'a>]) -> Option<Row<'a>> {
+    let [first, second] = lines.first_chunk()?;
+    let cells =
+        [""].into_iter().chain(first.written.split_whitespace()).map(str::to_owned).collect();
+    let header = Row { lines: &lines[..1], separator: Separator::Spaces, cells };
+    let has_index = first.written.starts_with(' ') && second.written.starts_with("0 ");
+    let row = cells::rows(&lines[1..2], Separator::Spaces).pop().filter(|_| has_index)?;
+    (row.cells.len() == header.cells.len() && header_positions(&header).is_some()).then_some(header)
+}
+
+/// Decides what each `#` is. In a list of three columns it may begin a comment. In a wider table it
+/// is text, also at the start of a row, if that is a memo or all rows begin so.
+pub(super) fn settle_hashes(lines: &mut [Line]) {
+    let Some(header) = find_header(lines).filter(|header| header.cells.len() > COLUMNS.len())
+    else {
+        return lines.iter_mut().for_each(Line::remove_comment);
+    };
+    let (separator, has_memo) = (header.separator, is_memo(&header.cells[0]));
+    let positions = header_positions(&header).unwrap_or([0, 1, 2]);
+    let start = lines.partition_point(|line| line.number <= header.line().number);
+    let layout = Layout { separator, header: Some(header), positions };
+    let is_row = |position: &usize| {
+        let rows = cells::rows(&lines[*position..=*position], separator);
+        rows.first().and_then(|row| layout.payment(row)).is_some()
+    };
+    let below = || start..lines.len();
+    let is_text = !positions.contains(&0)
+        && (has_memo || !below().any(|position| !lines[position].has_hash && is_row(&position)));
+    let hashed = below().filter(|position| is_text && lines[*position].has_hash);
+    for position in Vec::from_iter(hashed.filter(is_row)) {
+        lines[position].has_hash = false;
+    }
 }
 
 /// Whether tabs, semicolons or bars split half of the lines. A comma then belongs to its cell.
@@ -62,7 +101,7 @@ fn has_other_delimiter(lines: &[Line]) -> bool {
     let mut others = Separator::ALL.into_iter().take_while(|other| *other != Separator::COMMA);
     others.any(|separator| {
         let mut rows = leading(lines, separator);
-        rows.retain(|row| !row.line().has_hash());
+        rows.retain(|row| !row.line().has_hash);
         let is_split = |row: &&Row| row.cells.len() >= 3 && row.filled().len() > 1;
         2 * rows.iter().filter(is_split).count() >= rows.len().max(1)
     })
@@ -79,7 +118,7 @@ impl<'a> Layout<'a> {
         let below = &lines[lines.partition_point(|line| line.number < start)..];
         let fit = |layout: &Self| {
             let mut rows = leading(below, layout.separator);
-            rows.retain(|row| !row.line().has_hash() && row.cells.len() >= 3);
+            rows.retain(|row| !row.line().has_hash && row.cells.len() >= 3);
             let has_paired_quotes = |cell: &&str| cell.matches('"').count().is_multiple_of(2);
             let payments = rows.iter().filter_map(|row| layout.payment(row));
             let payments = payments.filter(|cells| cells.iter().all(has_paired_quotes)).count();
@@ -117,24 +156,59 @@ impl<'a> Layout<'a> {
         cells.filter(is_payment)
     }
 
+    /// Returns the parts of a row such as `Alice pays Bob 10`. In a wider table, that is a memo.
+    pub(super) fn sentence<'r>(&self, row: &'r Row) -> Option<Result<Cells<'r>, Problem>> {
+        let is_wide = |header: &Row| header.is_delimited() && header.cells.len() > COLUMNS.len();
+        let may_be_one = row.lines.len() == 1 && !self.header.as_ref().is_some_and(is_wide);
+        may_be_one.then(|| sentence::cells(row.line().text()))?
+    }
+
+    /// Returns the cells of a row or the header, such that each stands under its heading.
+    pub(super) fn aligned<'r>(&self, row: &'r Row) -> Vec<&'r str> {
+        // Unless the cells stand under their headings, only their order counts.
+        let is_by_order = match &self.header {
+            Some(header) => header.separator != self.separator,
+            None => row.filled().len() >= 3 && !self.may_be_shifted(row),
+        };
+        if is_by_order { row.filled() } else { row.cells.iter().map(String::as_str).collect() }
+    }
+
+    /// Whether a row has no payment, but only what a spreadsheet fills in: a number, or a checkbox.
+    pub(super) fn is_unused(&self, row: &Row) -> bool {
+        let mut cells = self.aligned(row).into_iter().enumerate();
+        cells.all(|(position, cell)| {
+            let is_filling = is_unticked(cell) || position == 0 && is_number(cell);
+            cell.is_empty() || is_filling && !self.columns().0.contains(&position)
+        })
+    }
+
+    /// Returns the positions of the three columns among the [aligned](Self::aligned) cells, and the
+    /// number of all columns.
+    pub(super) fn columns(&self) -> ([usize; 3], usize) {
+        match &self.header {
+            Some(header) if header.separator == self.separator => {
+                (self.positions, header.cells.len())
+            }
+            Some(header) => (
+                header::positions(&header.filled()).unwrap_or(self.positions),
+                header.filled().len(),
+            ),
+            None => (self.positions, COLUMNS.len()),
+        }
+    }
+
     /// Returns the payer, the receiver and the amount of a row.
     pub(super) fn cells<'r>(&self, row: &'r Row) -> Result<Cells<'r>, Problem> {
-        let mut cells: Vec<_> = row.cells.iter().map(String::as_str).collect();
-        let (mut width, mut positions) = (3, self.positions);
-        match &self.header {
-            Some(header) if header.separator == self.separator => width = header.cells.len(),
-            // Unless the cells stand under their headings, only their order counts.
-            Some(header) => {
-                width = header.filled().len();
-                positions = header::positions(&header.filled()).unwrap_or(positions);
-                cells = row.filled();
-            }
-            None if row.filled().len() >= 3 && !self.may_be_shifted(row) => cells = row.filled(),
-            None => {}
+        if let Some(cells) = self.sentence(row) {
+            let cells = cells?;
+            let missing = cells.iter().position(|cell| cell.is_empty());
+            return missing.map_or(Ok(cells), |missing| Err(Problem::EmptyCell(COLUMNS[missing])));
         }
+        let (cells, (positions, width)) = (self.aligned(row), self.columns());
 
-        // A comment may follow the last column, as in `(B, C, 5), # rent`.
-        let further = cells.iter().skip(width).take_while(|cell| !cell.starts_with('#'));
+        // A comment may follow the last of three columns, as in `(B, C, 5), # rent`.
+        let is_comment = |cell: &str| width == COLUMNS.len() && cell.starts_with('#');
+        let further = cells.iter().skip(width).take_while(|cell| !is_comment(cell));
         let further: Vec<_> = further.filter(|cell| !cell.is_empty()).collect();
         let payment = positions.map(|position| cells.get(position).copied().unwrap_or_default());
         if row.filled().len() == 1 || (self.separator == Separator::Spaces && cells.len() < width) {

@@ -2,12 +2,14 @@
 //!
 //! **The payments that are read are those that the author meant, or there is an error.** A table has
 //! two forms. With a header, one whole cell names each of payer, receiver and amount; lines above it
-//! are its title, and other columns are skipped. Without one, rows are payer, receiver and amount.
+//! are its title. Without one, rows are payer, receiver and amount.
 //!
 //! | module | decides |
 //! |---|---|
 //! | `cells`, `unicode` | the lines, the cells of each, and one spelling for each letter |
 //! | `header`, `layout` | the header, the separator, and the three cells of a row |
+//! | `sentence` | the parts of `Alice pays Bob 10` |
+//! | `columns`, `dates` | whether a further column can be skipped, and the order that its dates mean |
 //! | `other_lines` | which lines are titles, comments and totals |
 //! | `accounts`, `slips`, `amount`, `currency` | what a cell means |
 //! | `table` | the payments, from all of these |
@@ -18,13 +20,18 @@
 mod accounts;
 mod amount;
 mod cells;
+#[cfg(test)]
+mod column_tests;
+mod columns;
 mod currency;
+mod dates;
 mod error;
 mod header;
 mod layout;
 mod other_lines;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod property_tests;
+mod sentence;
 mod slips;
 mod table;
 #[cfg(test)]
@@ -35,9 +42,10 @@ pub use error::{PaymentFileError, Problem};
 pub use header::Column;
 
 use crate::{Block, Condition, Opening, PATIENCE, Scenario, Statement};
+use dates::DateOrder;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::bank::history::{self, HistoryError, Payment};
-use raftbank_bank::base::{ClientId, ServerId};
+use raftbank_bank::base::{ClientId, MAX_CLIENTS, ServerId};
 use raftbank_input::{self as input, Kind};
 use raftbank_sim::sim::{Action, Config};
 use raftbank_text::{plural, thousands};
@@ -51,6 +59,7 @@ pub struct Reading {
     pub payments: Vec<Payment>,
     /// Sentences that say who is who, which column is which, and what was skipped.
     pub notes: Vec<String>,
+    date_orders: Vec<DateOrder>,
 }
 
 /// Whether a text is meant as a list of payments, and not as another of Raftbank's files.
@@ -101,6 +110,7 @@ impl Reading {
         let accounts = self.payments.iter().flat_map(|payment| [payment.from, payment.to]);
         let clients = accounts.max().ok_or(PaymentFileError::Empty)?.number();
         let config = Config { clients, ..config };
+        self.check_order(config.opening_balance)?;
         let count = self.payments.len();
         let size = format!(
             "{} {}. Each account opens with {}.",
@@ -124,6 +134,33 @@ impl Reading {
             claim,
             blocks: vec![Block { source: Vec::new(), statements, expected: None }],
         })
+    }
+
+    /// Fails if a payment would have another outcome in the order of its date.
+    fn check_order(&self, opening_balance: u64) -> Result<(), PaymentFileError> {
+        let covered = |order: &[usize]| {
+            let mut balances = [u128::from(opening_balance); MAX_CLIENTS as usize + 1];
+            let mut covered = vec![false; order.len()];
+            for &position in order {
+                let Payment { from, to, amount, .. } = self.payments[position];
+                if let Some(rest) = balances[usize::from(from.number())].checked_sub(amount.into())
+                {
+                    balances[usize::from(from.number())] = rest;
+                    balances[usize::from(to.number())] += u128::from(amount);
+                    covered[position] = true;
+                }
+            }
+            covered
+        };
+        let as_written = covered(&Vec::from_iter(0..self.payments.len()));
+        for DateOrder { column, positions } in &self.date_orders {
+            let mut outcomes = covered(positions).into_iter().zip(&as_written);
+            if let Some(position) = outcomes.position(|(by_date, written)| by_date != *written) {
+                let line = self.payments[position].line;
+                return Err(PaymentFileError::Order { line, column: column.clone() });
+            }
+        }
+        Ok(())
     }
 }
 

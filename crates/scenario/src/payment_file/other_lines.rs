@@ -7,8 +7,9 @@ use super::accounts::{Accounts, is_number, of_bank};
 use super::amount;
 use super::cells::{self, Line, Row, Separator};
 use super::error::{Problem, Result};
-use super::header::{COLUMNS, Column};
+use super::header::{self, COLUMNS, Column};
 use super::layout::{Cells, Layout};
+use super::sentence::is_capitalised;
 use crate::statement::statements;
 use raftbank_bank::base::{ServerId, quote};
 
@@ -35,7 +36,7 @@ pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Resul
         let is_known = |[from, to, _]: [&str; 3]| names.knows(from) && names.knows(to);
         let is_row = layout.payment(row).is_some() && (row.is_delimited() || is_typed);
         let is_payment = is_row || layout.typed_payment(row).is_some_and(is_known);
-        return if is_payment && !line.has_hash() { Err(Problem::AboveHeader) } else { Ok(()) };
+        return if is_payment && !line.has_hash { Err(Problem::AboveHeader) } else { Ok(()) };
     }
 
     // A letter or a number is also an ordinary word of a title, unless the line begins with it.
@@ -44,33 +45,41 @@ pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Resul
     let has_name = begins_with(1)
         || names.knows(row.filled()[0])
         || parts.any(|part| part.len() > 1 && names.knows(part));
-    let may_be_payment = (has_name && line.content.contains(char::is_numeric))
+    let has_digit = line.content.contains(char::is_numeric);
+    let may_be_payment = (has_name && has_digit)
         || begins_with(2)
+        || layout.sentence(row).is_some_and(|cells| has_digit || cells.is_ok_and(|[_, to, _]| is_capitalised(to)))
+        // As in `Dan gives Eve 12`.
+        || matches!(words[..], [from, verb, to, number] if is_sentence(from, verb) && is_capitalised(to) && is_number(number) && !is_year(number))
         || words.iter().all(|word| is_number(word))
         || (layout.typed_payment(row).is_some() && is_typed);
-    if may_be_payment && !line.has_hash() {
+    if may_be_payment && !line.has_hash {
         amount::read(layout.cells(row)?[Column::Amount as usize])?;
         return Err(Problem::Doubtful);
     }
-    if has_cells(row) || names_other_order(&words) { Err(Problem::UnclearHeader) } else { Ok(()) }
+    match as_header(row) {
+        Some(header) => Err(header::problem(&header.cells)),
+        None if names_other_order(&words) => Err(Problem::UnclearHeader),
+        None => Ok(()),
+    }
 }
 
-/// Whether a line above the payments has cells, as a header does.
-fn has_cells(row: &Row) -> bool {
+/// Splits a line above the payments, if it has cells, as a header does.
+fn as_header<'a>(row: &Row<'a>) -> Option<Row<'a>> {
     let (content, mut words) = (&row.line().content, row.line().words());
     words.retain(|word| *word != "#");
     let is_prose = |word: &&str| is_among(PROSE, word) || word.ends_with(['.', '!', ':']);
-    if row.line().has_hash() && (content.contains(char::is_numeric) || words.iter().any(is_prose)) {
-        return false;
+    if row.line().has_hash && (content.contains(char::is_numeric) || words.iter().any(is_prose)) {
+        return None;
     }
-    let is_header = |other: Row| match other.filled().len() {
+    let is_header = |other: &Row| match other.filled().len() {
         // The comma of `Payments, March` is punctuation, and that of `Vendor,Customer` a separator.
         2 => other.is_delimited() && (other.cells.len() > 2 || !content.contains(", ")),
         // Single spaces make cells only in a table that has nothing else.
         3 if !row.is_delimited() => true,
         count => count > 2 && (other.is_delimited() || content.contains("  ")),
     };
-    Separator::ALL.into_iter().flat_map(|other| cells::rows(row.lines, other)).any(is_header)
+    Separator::ALL.into_iter().flat_map(|other| cells::rows(row.lines, other)).find(is_header)
 }
 
 /// Whether some words of a line name columns, and may not mean the usual order. `to` and `from` alone
@@ -85,7 +94,7 @@ fn names_other_order(words: &[&str]) -> bool {
 /// Whether a line is a comment. One that begins with a name of the file, such as `#1002`, is none.
 pub(super) fn is_comment(row: &Row, layout: &Layout, names: &Accounts) -> Result<bool> {
     let text = row.line().text();
-    if !text.starts_with('#') {
+    if !row.line().has_hash {
         return Ok(false);
     }
     let cells = row.filled();
@@ -117,6 +126,9 @@ pub(super) fn is_doubtful(
 ) -> bool {
     let mut payers = rest.iter().filter_map(|row| layout.payment(row)).map(|[from, ..]| from);
     let is_spaced = |row: &Row| row.line().content.contains(", ");
+    if layout.sentence(row).is_some() {
+        return is_year(number) && names.is_stranger(from) && names.is_stranger(to);
+    }
     let (first, second) = (&row.cells[0], &row.cells[1]);
     if !row.is_delimited() && of_bank(second).is_none() && is_sentence(first, second) {
         true
@@ -127,13 +139,16 @@ pub(super) fn is_doubtful(
     } else if row.is_delimited() {
         is_spaced(row) && rest.first().is_some_and(|next| !is_spaced(next))
     } else {
-        let is_year = number.parse().is_ok_and(|year: u16| (2000..2100).contains(&year));
-        is_year || payers.any(|payer| !names.is_stranger(payer))
+        is_year(number) || payers.any(|payer| !names.is_stranger(payer))
     }
 }
 
 fn is_sentence(first: &str, second: &str) -> bool {
-    first.starts_with(char::is_uppercase) && second.starts_with(char::is_lowercase)
+    is_capitalised(first) && second.starts_with(char::is_lowercase)
+}
+
+fn is_year(number: &str) -> bool {
+    number.parse().is_ok_and(|year: u16| (2000..2100).contains(&year))
 }
 
 /// Whether a row calls itself a total. `payment` has its cells, if it has a payment's shape.

@@ -63,6 +63,9 @@ const OTHER_HEADINGS: [&[&str]; 3] = [
     &["How much", "Price", "Bedrag", "Importo", "Kwota", "Сумма", "Due to", "Taken from"],
 ];
 
+/// Words that are in none of the reader's lists.
+const UNKNOWN_WORD: &str = "[A-Z][a-z]{1,6}qq[a-zéж]{0,3}";
+
 #[derive(Clone, Debug)]
 struct Dialect {
     separator: &'static str,
@@ -205,6 +208,35 @@ proptest! {
             let payments: Vec<_> = reading.payments.iter().map(Payment::to_string).collect();
             prop_assert_eq!(payments, table.meant(&reading), "{}", text);
         }
+    }
+
+    #[test]
+    fn a_row_that_is_marked_in_unknown_words_is_never_paid(
+        table in table(false),
+        dialect in dialect(),
+        heading in prop_oneof![select(vec!["Status", "Paid?", "Type"]).prop_map(String::from), UNKNOWN_WORD],
+        usual in prop_oneof![select(vec!["Completed", "TRUE", "0", "2026-01-05"]).prop_map(String::from), UNKNOWN_WORD],
+        mark in UNKNOWN_WORD,
+        (row, column) in (any::<prop::sample::Index>(), 0..4_usize),
+    ) {
+        prop_assume!(mark != usual);
+        let write = |heading: &str| {
+            let line = |mut cells: Vec<String>, further: &str| {
+                cells.insert(column, further.to_owned());
+                dialect.line(&cells)
+            };
+            let mut text = line(["From", "To", "Amount"].map(String::from).into(), heading);
+            let payments = [&[(0, 1, 1)], &table.payments[..]].concat();
+            for (position, (from, to, amount)) in payments.iter().enumerate() {
+                let cells = [PEOPLE[0][*from].into(), PEOPLE[0][*to].into(), amount.to_string()];
+                text += &line(cells.into(), if position == row.index(payments.len()) { &mark } else { &usual });
+            }
+            text
+        };
+        let error = read(&write(&heading)).map(|_| ()).map_err(|error| error.to_string());
+        prop_assert!(error.is_err_and(|error| error.contains(&format!("column '{heading}'"))), "{}", write(&heading));
+        // The error's advice works.
+        prop_assert_eq!(read(&write("note")).map(|reading| reading.payments.len()), Ok(table.payments.len() + 1));
     }
 
     #[test]

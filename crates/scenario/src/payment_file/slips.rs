@@ -15,7 +15,8 @@ pub(super) fn meant<'a>(name: &'a Name, names: &'a [Name]) -> impl Iterator<Item
         let is_slip = if name.is_of_bank {
             is_initial && !other.is_of_bank && !is_number(&name.key)
         } else {
-            (is_rarer && is_respelling(name, other)) || is_typing_error(name, other)
+            (is_rarer && (is_respelling(name, other) || is_garbled(name, other)))
+                || is_typing_error(name, other)
         };
         is_slip && other.key != name.key && !name.parties.contains(&other.key)
     };
@@ -43,6 +44,20 @@ fn is_respelling(one: &Name, other: &Name) -> bool {
     };
     let (one, other) = (words(one), words(other));
     one.concat() == other.concat() || is_within(&one, &other) || is_within(&other, &one)
+}
+
+/// Whether two names in Latin letters differ only outside ASCII, as `JosÃ©` and `José` do. That is one
+/// name in a file with two encodings.
+fn is_garbled(one: &Name, other: &Name) -> bool {
+    let ascii = |name: &Name| name.key.replace(|letter: char| !letter.is_ascii(), "");
+    let is_latin = |name: &Name| {
+        2 * name.key.matches(|letter: char| letter.is_ascii_alphabetic()).count()
+            >= name.key.chars().count()
+    };
+    !one.key.is_ascii()
+        && !other.key.is_ascii()
+        && ascii(one) == ascii(other)
+        && (is_latin(one) || is_latin(other))
 }
 
 /// Whether a name occurs once, and is one edit or swap from another.

@@ -2,10 +2,12 @@
 
 use super::accounts::{Accounts, is_number, key, of_bank};
 use super::cells::{self, Row, Separator};
+use super::columns::{Content, Further};
 use super::currency::Currencies;
+use super::dates::{self, DateOrder};
 use super::error::{PaymentFileError, Problem, Result};
 use super::header::{self, COLUMNS, Column};
-use super::layout::{Cells, Layout, header_positions};
+use super::layout::{Cells, Layout, header_positions, settle_hashes};
 use super::other_lines as other;
 use super::{Reading, amount};
 use raftbank_bank::bank::history::{MAX_LINES, Payment};
@@ -15,9 +17,6 @@ use std::collections::BTreeSet;
 
 /// The number of lines that tell a list of payments from another file.
 const LINES_SAMPLED: usize = 300;
-
-/// The words of a status that says that no money has moved.
-const UNPAID: &str = "failed cancelled canceled declined rejected reversed refunded void";
 
 /// The rows below a table's title, as far as they have been read.
 struct Body<'a> {
@@ -35,15 +34,16 @@ struct Body<'a> {
 
 /// Reads the payments of a text whose line endings are normalized.
 pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
-    let lines: Vec<_> = cells::lines(text).take(MAX_LINES + 1).collect::<Result<_, _>>()?;
+    let mut lines: Vec<_> = cells::lines(text).take(MAX_LINES + 1).collect::<Result<_, _>>()?;
     if let Some(extra) = lines.get(MAX_LINES) {
         return Err(PaymentFileError::TooMany { line: extra.number });
     }
+    settle_hashes(&mut lines);
     let layout = &Layout::of(&lines);
     let rows = cells::rows(&lines, layout.separator);
     let shapes: Vec<_> = rows.iter().map(|row| layout.payment(row)).collect();
     let plain = rows.iter().zip(&shapes).filter_map(|(row, &shape)| {
-        shape.filter(|_| !row.line().has_hash() && !other::says_total(row, shape))
+        shape.filter(|_| !row.line().has_hash && !other::says_total(row, shape))
     });
     let names = &Accounts::of(plain);
 
@@ -59,6 +59,8 @@ pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
     for (position, (row, shape)) in rows.iter().zip(shapes).enumerate() {
         body.add(row, *shape, &rows[position + 1..]).map_err(|problem| problem.at(row.line()))?;
     }
+
+    let date_orders = body.check_further_columns()?;
 
     // Every row's names are needed to decide what any of them means. A comment can vouch for one.
     let accounts = Accounts::of(body.payments.iter().map(|(_, cells, _)| *cells));
@@ -77,16 +79,18 @@ pub(super) fn read(text: &str) -> Result<Reading, PaymentFileError> {
         }
         payments.push(Payment { line: row.line().number, from, to, amount });
     }
-    Ok(Reading { payments, notes: accounts.note().into_iter().chain(body.notes(titles)).collect() })
+    let notes = accounts.note().into_iter().chain(body.notes(titles)).collect();
+    Ok(Reading { payments, notes, date_orders })
 }
 
 /// Whether a text begins like a table of payments. It may still have wrong lines.
 pub(super) fn resembles_payments(text: &str) -> bool {
-    let lines: Vec<_> = cells::lines(text).take(LINES_SAMPLED).flatten().collect();
+    let mut lines: Vec<_> = cells::lines(text).take(LINES_SAMPLED).flatten().collect();
+    settle_hashes(&mut lines);
     let layout = Layout::of(&lines);
     let mut rows = cells::rows(&lines, layout.separator);
-    rows.retain(|row| !row.line().has_hash());
-    // A table with other columns, or with sentences such as `Ann pays Ben 3`, gets an error that says so.
+    rows.retain(|row| !row.line().has_hash);
+    // A table with other columns, or with sentences such as `Ann owes Ben 3`, gets an error that says so.
     let is_tabular = |row: &&Row| match &row.line().words()[..] {
         _ if row.is_delimited() => row.cells.len() >= 3,
         words if words.len() > 5 => false,
@@ -134,7 +138,7 @@ impl<'a> Body<'a> {
             return if positions == layout.positions { Ok(()) } else { Err(Problem::SecondHeader) };
         }
         self.check_quotes(row)?;
-        if other::is_comment(row, layout, names)? {
+        if other::is_comment(row, layout, names)? || payment.is_none() && layout.is_unused(row) {
             return Ok(());
         }
         // Parsing a statement is slow, and a row of somebody who has paid already is none.
@@ -156,8 +160,12 @@ impl<'a> Body<'a> {
 
         let cells @ [from, _, written] = typed.or(payment).map_or_else(|| layout.cells(row), Ok)?;
         let amount = amount::read(written)?;
+        if let Some(header) = layout.header.as_ref().filter(|_| self.payments.is_empty()) {
+            let heading = &header.cells[layout.positions[Column::Amount as usize]];
+            self.add_currency(header::currency(heading))?;
+        }
         self.add_currency(amount::currency(written))?;
-        self.check_other_columns(row, below.first())?;
+        self.check_split_amount(row, below.first())?;
         self.sum = self.sum.saturating_add(amount);
         self.payers.insert(from);
         self.payments.push((row, cells, amount));
@@ -170,7 +178,7 @@ impl<'a> Body<'a> {
             return Ok(());
         }
         let is_cut = |cell: &str| !row.lines.iter().any(|line| line.content.contains(cell));
-        let payment = self.layout.payment(row).filter(|_| !row.line().has_hash());
+        let payment = self.layout.payment(row).filter(|_| !row.line().has_hash);
         // One of a payment's lines may be a payment by itself, if the memo comes first or last.
         let alone = row.lines.chunks(1).flat_map(|line| cells::rows(line, row.separator));
         let count = alone.filter(|row| self.layout.payment(row).is_some()).take(2).count();
@@ -178,25 +186,49 @@ impl<'a> Body<'a> {
         if is_open { Err(Problem::OpenQuote) } else { Ok(()) }
     }
 
-    /// Fails if a column that is skipped changes the payment: by a second currency, a status, or the
-    /// rest of its amount.
-    fn check_other_columns(&mut self, row: &'a Row, next_row: Option<&Row>) -> Result<()> {
+    /// Fails unless each further column can be skipped. Returns the other orders that their dates may
+    /// mean.
+    fn check_further_columns(&mut self) -> Result<Vec<DateOrder>, PaymentFileError> {
+        let layout = self.layout;
+        let Some(header) = &layout.header else { return Ok(Vec::new()) };
+        let (positions, width) = layout.columns();
+        let rows = self.payments.iter().map(|(row, ..)| *row).filter(|_| width > COLUMNS.len());
+        let rows: Vec<_> = rows.map(|row| (row.line(), layout.aligned(row))).collect();
+        let mut dated = Vec::new();
+        for (position, heading) in layout.aligned(header).into_iter().enumerate() {
+            if positions.contains(&position) || rows.is_empty() {
+                continue;
+            }
+            let cells =
+                rows.iter().map(|(_, cells)| cells.get(position).copied().unwrap_or_default());
+            let further = Further { heading, cells: cells.collect() };
+            let column = match heading {
+                "" => (position + 1).to_string(),
+                _ => format!("'{}'", quote(heading)),
+            };
+            match further.content() {
+                Content::Harmless => {}
+                Content::Dates => dated.push((column, further.cells)),
+                Content::Currencies => {
+                    for ((line, _), cell) in rows.iter().zip(further.cells) {
+                        let currency = Some(cell).filter(|cell| !cell.is_empty());
+                        self.add_currency(currency).map_err(|problem| problem.at(line))?;
+                    }
+                }
+                Content::Unknown(row) => {
+                    let cell = quote(further.cells[row]);
+                    return Err(Problem::UnknownColumn { column, cell }.at(rows[row].0));
+                }
+            }
+        }
+        Ok(dates::other_orders(dated))
+    }
+
+    /// Fails if the column after the amount may have the rest of it. `Ann,Ben,1,500` has its cells if
+    /// a memo may be left out.
+    fn check_split_amount(&self, row: &Row, next_row: Option<&Row>) -> Result<()> {
         let Layout { header: Some(header), positions, .. } = self.layout else { return Ok(()) };
         let of_amount = positions[Column::Amount as usize];
-        if self.payments.is_empty() {
-            self.add_currency(header::currency(&header.cells[of_amount]))?;
-        }
-        let cells = row.cells.iter().zip(&header.cells).enumerate();
-        for (_, (cell, heading)) in cells.filter(|(at, _)| !positions.contains(at)) {
-            if other::is_among(UNPAID, cell) {
-                return Err(Problem::Unpaid(quote(cell)));
-            }
-            let is_currency =
-                Currencies::of(cell).is_some() || other::is_among("currency", heading);
-            self.add_currency((is_currency && !cell.is_empty()).then_some(cell))?;
-        }
-
-        // `Ann,Ben,1,500` has its cells if a memo may be left out. A column of fees has only numbers.
         let next = |row: &Row| row.cells.get(of_amount + 1).cloned().unwrap_or_default();
         let lacks_number =
             |row| self.layout.payment(row).is_some() && !amount::is_numeric(&next(row));
@@ -232,7 +264,7 @@ impl<'a> Body<'a> {
             let verb = plural(skipped.len(), "column is", "columns are");
             notes.push(format!("{} {verb} skipped: {}.", skipped.len(), list(&skipped)));
         }
-        let mut titles = titles.iter().map(Row::line).filter(|line| !line.has_hash());
+        let mut titles = titles.iter().map(Row::line).filter(|line| !line.has_hash);
         let (first, last) = (titles.next(), titles.next_back());
         notes.extend(
             first.map(|line| format!("Line {} is skipped: '{}'.", line.number, quote(line.text()))),

@@ -25,14 +25,14 @@ fn each_payment_is_mined_in_order_and_the_run_ends_with_the_balances() {
 
 /// Reads a file that must be right, and returns its payments as `Alice Bob 10; Bob Carol 5`.
 #[track_caller]
-fn played(text: &str) -> String {
+pub(super) fn played(text: &str) -> String {
     assert!(is_payment_file(text), "{text}");
     let reading = read(text).unwrap_or_else(|error| panic!("{text}\n{error}"));
     history::write(&reading.payments).replace('\n', "; ")
 }
 
 #[track_caller]
-fn assert_refused(text: &str, line: usize, cause: &str) {
+pub(super) fn assert_refused(text: &str, line: usize, cause: &str) {
     assert!(is_payment_file(text), "{text}");
     let error = read(text).expect_err(text).to_string();
     assert!(
@@ -56,6 +56,10 @@ fn a_header_orders_the_columns() {
         "To,From,Amount,Note\n2,1,5,",
         ",To,,From,Amount\n,2,,1,5",
         "coins,from_id,to_id\n5,1,2",
+        "id,to_user,from_user,Total\n0,2,1,5",
+        "To,From,Amount (total)\n2,1,5",
+        "  receiver sender  amount\n0      Bob  Alice       5",
+        "  recipient sender  amount        date\n0       Bob  Alice       5  2026-01-05",
         "Empfänger;Absender;Betrag\n2;1;5,00 €",
         "收款人，付款人，金额\nBob，Alice，５元",
         "sep=;\nPrzelewy;;\nTo;From;Amount\n2;1;5",
@@ -74,29 +78,37 @@ fn a_header_orders_the_columns() {
 
 #[test]
 fn a_header_that_does_not_name_all_three_columns_is_refused() {
-    for header in [
-        "Name,Pays to,Amount",
-        "Deposit account,Withdrawal account,Amount",
-        "Account,Type,Amount",
-        "Amount,First,Second",
-        "Sender name,Sender id,Amount",
-        "From,To,Amount,Value",
-        "Ontvanger,Betaler,Bedrag",
-        "Da,Importo,A",
-        "# Ontvanger,Betaler,Bedrag",
-        "To,From,",
-        "Vendor,Customer",
-        "Deposit account Withdrawal account Amount",
-        "# each line is receiver, sender, amount",
+    for (header, cause) in [
+        (
+            "Name,Pays to,Amount",
+            "not name the payer and receiver: call those columns 'from' and 'to'",
+        ),
+        ("Deposit account,Withdrawal account,Amount", "not name the payer and receiver:"),
+        ("Amount,First,Second", "not name the payer and receiver:"),
+        ("From,To,Price", "not name the amount: call that column 'amount'"),
+        ("To,From,", "not name the amount:"),
+        ("Sender name,Sender id,Amount", "several columns name the payer"),
+        ("From,To,Amount,Value", "several columns name the amount"),
+        ("Ontvanger,Betaler,Bedrag", "which column is which"),
+        ("Da,Importo,A", "not name the payer and amount:"),
+        ("# Ontvanger,Betaler,Bedrag", "which column is which"),
+        ("Vendor,Customer", "which column is which"),
+        ("Deposit account Withdrawal account Amount", "which column is which"),
+        ("# each line is receiver, sender, amount", "which column is which"),
     ] {
-        assert_refused(&format!("{header}\n1,2,5"), 1, "which column is which");
+        assert_refused(&format!("{header}\n1,2,5"), 1, cause);
     }
     for header in
         ["ontvanger betaler bedrag", "# ontvanger betaler bedrag", "Te ontvangen  Wie  Som"]
     {
         assert_refused(&format!("{header}\nBob Alice 5"), 1, "which column is which");
     }
-    assert_refused("Report\nDate,Name,Pays to,Sum\n1/2/26,A,B,5", 2, "which column is which");
+    assert_refused("Id  Payer  Payee  Amount\n 1 Ann  Ben  18", 1, "a cell for each heading");
+    assert_refused(
+        "Report\nDate,Name,Pays to,Sum\n1/2/26,A,B,5",
+        2,
+        "not name the payer and receiver",
+    );
 }
 
 #[test]
@@ -106,7 +118,6 @@ fn further_columns_and_a_total_are_skipped() {
         (",from,to,amount\n0,Alice,Bob,10\n1,Bob,Carol,5", ""),
         ("#,From,To,Amount\n1,Alice,Bob,10\n2,Bob,Carol,5", "'#'"),
         ("From,To,Amount,Memo\nAlice,Bob,10,\"Rent,\nMay\"\nBob,Carol,5,Order #7", "'Memo'"),
-        ("From,To,Amount,Fee\nAlice,Bob,10,25\nBob,Carol,5,0", "'Fee'"),
         ("From,To,Amount,Currency\nAlice,Bob,$10,CAD\nBob,Carol,$5,CAD", "'Currency'"),
         ("From,To,Amount\nAlice,Bob,10\nFrom,To,Amount\nBob,Carol,5", ""),
         ("From,To,Amount\nAlice,Bob,10\nBob,Carol,5\nTotal,,15", "Line 4 is skipped"),
@@ -144,7 +155,11 @@ fn a_title_is_skipped_and_orders_nothing() {
     for row in ["\"Ann Lee\" \"Cost centre 7\" 1", "Ann Lee, Cost centre 7, 1"] {
         assert_refused(&format!("Amount to send from each account\n{row}"), 1, "is a title");
     }
-    assert_refused("Value\tSender of payee\tSeller\n1\tRay Bo\tAnn Lee", 1, "which column");
+    assert_refused(
+        "Value\tSender of payee\tSeller\n1\tRay Bo\tAnn Lee",
+        1,
+        "not name the payer and receiver",
+    );
     // Above a header, a title may have any shape.
     for title in ["To, and, from", "Payee payer list", "Test case 1", "Transfers to Bob from Alice"]
     {
@@ -159,7 +174,10 @@ fn a_line_that_may_be_a_payment_is_never_skipped() {
         "A B",
         "Dan,Eve,ten",
         "Alcie Bob 1O",
-        "Alice pays Bob 3",
+        "Alice owes Bob 3",
+        "Dan pays Eve ten",
+        "Dan gives Eve 12",
+        "Dan -> Eve 12 lunch",
         "transfer Alice Bob 3",
         "Ann,Ben,",
         "Ann,Ben,1O",
@@ -196,12 +214,41 @@ fn a_line_with_a_hash_is_a_comment_only_if_it_cannot_be_a_row() {
 }
 
 #[test]
+fn a_payment_may_be_written_as_raftbank_writes_it() {
+    for form in
+        ["@ -> %: 10", "@ pays % 10", "@→% 10", "@ paid % $10.", "@ --> %, 10 €", "@ => % 10 # tea"]
+    {
+        let line = |from, to| form.replace('@', from).replace('%', to);
+        for header in ["", "To,From,Amount\n", "Week 3\n"] {
+            for [ann, ben, cy] in [["Alice", "Bob", "Carol"], ["Ann Lee", "Bo", "Cy Ray"]] {
+                let text = format!("{header}{}\n{}", line(ann, ben), line(ben, cy));
+                assert_eq!(played(&text), "Alice Bob 10; Bob Carol 10", "{text}");
+            }
+        }
+    }
+    for (line, cause) in [
+        ("Alice -> Bob", "amount is empty"),
+        ("Alice pays Bob ten", "not a number"),
+        ("Alice never pays Bob 10", "only a payment"),
+        ("Alice pays Bob back 10", "only a payment"),
+        ("Alice pays Bob 1 000", "only a payment"),
+        ("Alice pays Bob 10 tomorrow", "only a payment"),
+        ("Alice -> Bob: 10 (bounced)", ""),
+        ("Alice <-> Bob: 10", ""),
+        ("Alice -> Bob -> Carol: 10", ""),
+        ("Rent paid May 2026", "a payment or a remark"),
+    ] {
+        assert_refused(&format!("Alice pays Bob 1\n{line}"), 2, cause);
+    }
+}
+
+#[test]
 fn a_title_or_a_total_never_pays() {
     for (text, line, cause) in [
         ("Test case 1\nAnn Ben 5\nBen Ann 2", 1, "a payment or a remark"),
         ("Problem Set 3\nAnn Ben 5\nBen Ann 2", 1, "a payment or a remark"),
         ("Payments, March, 2026\nAlice,Bob,5", 1, "a payment or a remark"),
-        ("Alice Bob 5\nAlice pays 10", 2, "a payment or a remark"),
+        ("Alice Bob 5\nAlice pays 10", 2, "receiver is empty"),
         ("Ann Ben 5\nUpdated March 2026", 2, "a payment or a remark"),
         ("5\nAlice Bob 5", 1, "something is missing"),
         ("0,1,2\nAlice,Bob,5", 1, "a payment or a remark"),
@@ -222,6 +269,7 @@ fn a_name_that_looks_like_a_slip_is_refused_until_a_comment_keeps_it() {
         ("Maria", "Marai"),
         ("Alice", "Alic"),
         ("José", "Jose"),
+        ("José", "JosÃ©"),
         ("Ann Lee", "Lee, Ann"),
         ("Ann Lee", "Ann"),
         ("王小明", "王小朋"),
@@ -302,6 +350,8 @@ fn a_formatted_amount_is_read_if_it_is_whole() {
             assert_eq!(played(&text), format!("Alice Bob {amount}"), "{text}");
         }
     }
+    let pounds = input::text(b"Paid by,Paid to,Amount (\xa3)\nSam,Jo,\xa312.00\n");
+    assert_eq!(played(&pounds), "Alice Bob 12");
     assert_eq!(played("A B 10 USD\nA B $5.00"), "Alice Bob 10; Alice Bob 5");
     for (cell, cause) in [
         ("10,50", "fraction"),
@@ -353,7 +403,6 @@ fn a_wrong_row_gets_its_line_and_its_cause() {
         ("Alice Bob 1,000", 1, "digits"),
         ("Alice,Bob,10,50", 1, "whole number"),
         ("Alice Bob (10)", 1, "negative"),
-        ("Alice -> Bob 10", 1, "4 cells"),
         ("1 Mina Omar 12\n2 Omar Priya 30", 1, "4 cells"),
         ("# Set 1\nA B ten", 2, "not a number"),
         ("{A, B}", 1, "something is missing"),
@@ -365,7 +414,6 @@ fn a_wrong_row_gets_its_line_and_its_cause() {
         ("2026-05-01,Ann,5", 1, "not an account's name"),
         ("A B 1\nC D 1\nE F 1\nG H 1\nI J 1", 5, "at most 8 accounts"),
         ("From,To,Amount,Memo\nA,B,1,Rent\nA,B,1,500", 3, "cut its amount"),
-        ("From,To,Amount,Status\nA,B,1,Paid\nA,B,5,Failed", 3, "'Failed'"),
         ("From,To,Amount\nA,B,1\nEnd of report", 3, "before a remark"),
         ("From,To,Amount\n??,???,1", 2, "CSV UTF-8"),
         ("Alice\tBob\t10\n\"\tCarol\t5\n\"\tDave\t7", 2, "a quote"),
