@@ -33,6 +33,12 @@ mod exports {
         raftbank_input::text(bytes)
     }
 
+    /// Returns the sentence that names the code page of such a file, unless it is in Unicode.
+    #[wasm_bindgen(js_name = codePage)]
+    pub fn code_page(bytes: &[u8]) -> Option<String> {
+        raftbank_input::code_page(bytes).map(|code_page| code_page.to_string())
+    }
+
     /// Searches a script of Change Raft, and posts the progress and the result to the page.
     #[wasm_bindgen(js_name = searchChange)]
     pub fn search_change(script: &str) {

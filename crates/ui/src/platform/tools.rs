@@ -22,6 +22,8 @@ extern "C" {
     pub(crate) fn hide(this: &Module);
     #[wasm_bindgen(method)]
     pub(crate) fn text(this: &Module, bytes: &[u8]) -> String;
+    #[wasm_bindgen(method, js_name = codePage)]
+    pub(crate) fn code_page(this: &Module, bytes: &[u8]) -> Option<String>;
 }
 
 /// Returns the module, or `None` while it is being built. The error is a sentence for the user.

@@ -1,5 +1,6 @@
 //! Reads the file that an argument names, or standard input for `-`.
 
+use super::terminal::errln;
 use raftbank::base::quote;
 use raftbank::input::{self, InputError};
 use std::fs::File;
@@ -24,9 +25,15 @@ pub(crate) enum SourceError {
     StdinTwice,
 }
 
-/// Returns the text of a file, whatever its encoding and line endings are.
+/// Returns the text of a file, whatever its encoding and line endings are. A code page is a guess, so
+/// it is named before any error about the text.
 pub(crate) fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
-    Ok(input::decode(&read_bytes(path)?)?)
+    let bytes = read_bytes(&path)?;
+    let text = input::decode(&bytes)?;
+    if let Some(code_page) = input::code_page(&bytes) {
+        errln!("{}: {code_page}", name(path));
+    }
+    Ok(text)
 }
 
 /// Reads a file. It stops just beyond the size limit, since a pipe has no size to ask for.

@@ -57,7 +57,13 @@ impl Runtime {
             });
             match module {
                 _ if !runtime.is_wanted(ticket) => {}
-                Ok(module) => runtime.open_text(&module.text(&bytes)),
+                Ok(module) => {
+                    runtime.open_text(&module.text(&bytes));
+                    // A code page is a guess, so it is named beside any error about the text.
+                    if let Some(sentence) = module.code_page(&bytes) {
+                        runtime.update(|controller| controller.show_notice(&sentence));
+                    }
+                }
                 Err(why) => report_open_error(&runtime, format!("{NO_DECODER} {why}")),
             }
         });
