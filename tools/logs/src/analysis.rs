@@ -6,7 +6,7 @@ use crate::course::{self, TesterFinding, TesterFindingKind};
 use crate::diagnosis::{self, Diagnosis};
 use crate::property::Finding;
 use crate::read::tester::FAILURE_PREFIX;
-use crate::{CauseKind, Log, Property, Report, Run, UnexplainedError, Verdict};
+use crate::{CauseKind, Context, Format, Log, Property, Report, Run, UnexplainedError, Verdict};
 use serde::{Deserialize, Serialize};
 
 /// A [`Report`] with the overall outcome, the unproven findings and a diagnosis of each run.
@@ -14,7 +14,9 @@ use serde::{Deserialize, Serialize};
 pub struct Analysis {
     pub report: Report,
     pub outcome: Outcome,
-    /// Apparent violations that the log does not prove. They do not affect the outcome.
+    /// The reason, if the outcome is [`Outcome::CannotTell`].
+    pub doubt: Option<Doubt>,
+    /// Apparent violations that the log does not prove.
     pub suspicions: Vec<Suspicion>,
     /// One diagnosis for each of [`Log::run_details`](crate::Log::run_details).
     pub diagnoses: Vec<Diagnosis>,
@@ -70,8 +72,21 @@ pub enum Outcome {
     /// stuck.
     Holds,
     Broken,
-    /// No invariant could be checked, or a part of the log is beyond a limit of the reader.
     CannotTell,
+}
+
+/// The reason why a log without a violation is not found to be safe. It is displayed as a clause.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum Doubt {
+    /// Evidence was left out, which the clause names.
+    #[error("{0}")]
+    Gap(String),
+    #[error("free text can prove a violation, but cannot rule one out")]
+    FreeText,
+    #[error("a violation is suspected, but not proven")]
+    Suspicion,
+    #[error("too little was recognised to check an invariant")]
+    TooLittle,
 }
 
 /// An apparent violation that the log does not prove.
@@ -104,6 +119,7 @@ impl Analysis {
             verdict.checks = verdict.checks.max(1);
             verdict.broken = verdict.broken.max(1);
             verdict.missing.clear();
+            verdict.is_open = false;
         }
         let is_unsafe =
             tester_findings.iter().any(|finding| finding.kind == TesterFindingKind::Safety);
@@ -114,14 +130,22 @@ impl Analysis {
         // In a cluster that never elects a leader, rising terms are almost all there is to check.
         let terms_rise = report.verdicts[Property::MonotonicTermsAndIndexes as usize].checks > 1;
         let is_failing = report.log.run_details().iter().zip(&diagnoses).any(ends_in_failure);
-        let outcome = if is_unsafe || !report.findings.is_empty() {
-            Outcome::Broken
-        } else if report.log.has_hit_limit {
-            Outcome::CannotTell
-        } else if is_checked || (is_failing && terms_rise) {
-            Outcome::Holds
-        } else {
-            Outcome::CannotTell
+        let log = &report.log;
+        let is_free_text = !log.contexts.is_empty() && !log.contexts.iter().any(Context::is_exact);
+        let is_broken = is_unsafe || !report.findings.is_empty();
+        let doubt = match &log.gap {
+            _ if is_broken => None,
+            _ if is_free_text => Some(Doubt::FreeText),
+            Some(gap) => Some(Doubt::Gap(gap.clone())),
+            None if report.verdicts.iter().any(|verdict| verdict.is_open) => Some(Doubt::Suspicion),
+            None if is_checked || (is_failing && terms_rise) => None,
+            None if log.formats.contains(&Format::Prose) => Some(Doubt::FreeText),
+            None => Some(Doubt::TooLittle),
+        };
+        let outcome = match doubt {
+            Some(_) => Outcome::CannotTell,
+            None if is_broken => Outcome::Broken,
+            None => Outcome::Holds,
         };
         let tests = 0..report.log.tests().len();
         let test_failures =
@@ -129,6 +153,7 @@ impl Analysis {
         Self {
             report,
             outcome,
+            doubt,
             suspicions,
             diagnoses,
             test_failures,

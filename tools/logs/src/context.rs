@@ -28,6 +28,11 @@ pub struct Context {
 }
 
 impl Context {
+    /// Whether the event's line is [exact](Format::is_exact).
+    pub(crate) fn is_exact(&self) -> bool {
+        self.format.is_exact(self.is_guess)
+    }
+
     /// Returns the event's speaker and every server that the event mentions.
     pub(crate) fn named(&self, event: &Event) -> Servers {
         let mut servers = match self.detail {
@@ -87,6 +92,16 @@ impl Format {
     /// server has its own process.
     pub fn is_production(self) -> bool {
         matches!(self, Self::Etcd | Self::HashiCorp | Self::RaftRs | Self::Kraft)
+    }
+
+    /// Whether a line of this format has a fixed meaning, so that it can show that an invariant holds.
+    /// A line of Raftbank's or of a pattern that takes a guess is no better than free text.
+    pub(crate) fn is_exact(self, is_guess: bool) -> bool {
+        match self {
+            Self::Prose => false,
+            Self::Own | Self::Pattern => !is_guess,
+            _ => true,
+        }
     }
 
     /// Whether servers print a term or a vote before they persist it.

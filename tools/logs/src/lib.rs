@@ -34,6 +34,8 @@
 //!
 //! - A log shows only part of a server's state. An apparent violation that depends on a guessed
 //!   interpretation, or on lines that may be missing, is a [`Suspicion`] and not a [`Finding`].
+//! - Free text can prove a violation, but never that an invariant holds. Nor can a log of which
+//!   evidence was left out: `assemble::gaps` says what counts as that.
 
 mod analysis;
 mod assemble;
@@ -55,7 +57,7 @@ mod reading;
 mod tests;
 mod view;
 
-pub use analysis::{Analysis, Outcome, Suspicion, TestFailure};
+pub use analysis::{Analysis, Doubt, Outcome, Suspicion, TestFailure};
 pub use checker::FINDINGS_KEPT;
 pub use checker::replica::Role;
 pub use context::{Context, Detail, Format, Refusal, Servers};
@@ -150,7 +152,7 @@ impl Examination {
 
     fn finish_checks(mut self) -> (Report, Vec<Suspicion>) {
         self.advance(usize::MAX);
-        let (findings, suspicions, verdicts) = self.checkers.finish();
+        let (findings, suspicions, verdicts) = self.checkers.finish(&self.log);
         (Report { log: self.log, findings, verdicts, diagram: self.diagram.finish() }, suspicions)
     }
 }

@@ -57,9 +57,8 @@ pub struct Log {
     /// The first line of a program whose format is not supported.
     #[serde(default)]
     pub(crate) unsupported: Option<Fault>,
-    /// Whether a part of the input was left out at a limit, which the first notice names.
-    #[serde(default)]
-    pub(crate) has_hit_limit: bool,
+    /// The first piece of evidence that was left out, as a clause such as `line 12 is malformed`.
+    pub(crate) gap: Option<String>,
 }
 
 /// One of the files that a log was read from.
@@ -76,6 +75,9 @@ pub struct SourceFile {
     /// Whether the file was too long to read to its end.
     #[serde(default)]
     pub(crate) is_unfinished: bool,
+    pub(crate) is_newest_first: bool,
+    /// The name of the encoding that was guessed, unless the file is in Unicode.
+    pub(crate) code_page: Option<String>,
 }
 
 /// The events of one cluster: a test, a TiKV region, or the whole log. Each run is checked
@@ -200,8 +202,13 @@ impl Log {
     /// Returns the line of the event at this position, if possible without prefixes, timestamp and
     /// JSON.
     pub fn message(&self, event: usize) -> String {
-        let line = self.plain_line(self.events[event].line).unwrap_or_default();
-        let (start, end) = self.contexts[event].message;
+        self.message_at(self.events[event].line, &self.contexts[event])
+    }
+
+    /// Like [`Self::message`], for an event that is not in the log.
+    pub(crate) fn message_at(&self, line: u32, context: &Context) -> String {
+        let line = self.plain_line(line).unwrap_or_default();
+        let (start, end) = context.message;
         match line.get(start.into()..end.into()) {
             Some(message) if !message.is_empty() => message.to_owned(),
             _ => line,
@@ -377,7 +384,7 @@ impl Log {
             ids: None,
             zone: None,
             unsupported: None,
-            has_hit_limit: false,
+            gap: None,
         }
     }
 }

@@ -120,18 +120,20 @@ pub struct Finding {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
     pub promise: Property,
-    /// The number of times that the invariant was checked.
+    /// The number of times that the invariant was checked, not counting free text that passed.
     pub checks: u64,
     /// The number of violations.
     pub broken: u64,
     /// The kinds of lines that the log lacks for this check. Empty if the log suffices.
     pub missing: Vec<Need>,
+    /// Whether a violation is suspected, or may be in evidence that was left out.
+    pub is_open: bool,
 }
 
 impl Verdict {
-    /// Whether the log has enough information to check the invariant.
+    /// Whether the log has enough information to decide the invariant.
     pub fn is_checked(&self) -> bool {
-        self.missing.is_empty()
+        self.missing.is_empty() && !self.is_open
     }
 }
 

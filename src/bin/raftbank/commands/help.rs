@@ -69,8 +69,8 @@ const NOTES: &[Notes] = &[
             "# Read the log of a lesson from a pipe.",
             "raftbank run terms --lines | raftbank check -",
         ],
-        exit_codes: "0 if all checkable invariants held, 1 if one was violated, 2 if nothing \
-            could be checked or the log is beyond a limit.",
+        exit_codes: "0 if all checkable invariants held, 1 if one was violated, 2 if the \
+            log cannot tell, as with free text or a skipped file.",
     },
     Notes {
         command: "compare",

@@ -15,13 +15,14 @@ pub(super) fn restore(records: &mut Records, log: &mut Log) -> Vec<Vec<Positione
     let mut marks = std::mem::take(&mut records.marks).into_iter().peekable();
     let mut by_file = Vec::new();
     let mut start = 0;
-    for file in &log.files {
+    for file in &mut log.files {
         let end = records.count_before(file.lines.end);
         let mut placed = Vec::new();
         while let Some((line, mark)) = marks.next_if(|(line, _)| *line < file.lines.end) {
             placed.push(PositionedMarker { before: records.count_before(line), line, mark });
         }
-        if is_newest_first(records, start..end) {
+        file.is_newest_first = is_newest_first(records, start..end);
+        if file.is_newest_first {
             reverse(records, start..end);
             placed.reverse();
             placed.iter_mut().for_each(|marker| marker.before = start + end - marker.before);

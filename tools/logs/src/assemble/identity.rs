@@ -125,8 +125,20 @@ fn drop_unmatched_gossip(records: &mut Records, names: &Names, given: &BTreeMap<
     let mut peers = Servers::default();
     let mut lost = Servers::default();
     let (mut unmatched, mut ignored) = (Vec::new(), Vec::new());
+    let mut heard: BTreeMap<Server, Vec<usize>> = BTreeMap::new();
     for (position, _) in (0..).zip(&records.origins).filter(|(_, origin)| origin.group == 0) {
         let (event, context) = records.at(position);
+        // A server without peers hears gossip too, but the leader in it is not of its Raft.
+        match context.detail {
+            Some(Detail::LeaderIs { .. }) if context.is_guess => {
+                heard.entry(event.server).or_default().push(position as usize)
+            }
+            Some(Detail::NotAVoter) => {
+                ignored.extend(heard.remove(&event.server).unwrap_or_default())
+            }
+            Some(Detail::Launch) => _ = heard.remove(&event.server),
+            _ => {}
+        }
         match (event.kind, context.detail) {
             (_, Some(Detail::LeaderIs { leader, .. })) => match names.target(leader) {
                 Some(_) if context.is_guess && !shows_roles => {}

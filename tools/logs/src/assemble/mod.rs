@@ -11,6 +11,7 @@
 
 mod clocks;
 mod direction;
+mod gaps;
 mod identity;
 mod lifecycle;
 mod order;
@@ -39,6 +40,7 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
 
     // Drop what was misread, and put each file into the order in which it was printed.
     prose::drop_phantoms(&mut records, &groups, &log);
+    speakers::doubt_nameless(&mut records, &mut log);
     let marks = direction::restore(&mut records, &mut log);
 
     // Find each line's speaker. Then correct the lines whose meaning depends on that server's other
@@ -106,20 +108,23 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     log.ids = Some(naming.servers);
 
     // Move the results into the log, in their final order.
-    log.events = records.events;
-    log.contexts = records.contexts;
-    drop((records.origins, sections));
+    log.events = std::mem::take(&mut records.events);
+    log.contexts = std::mem::take(&mut records.contexts);
+    drop((std::mem::take(&mut records.origins), sections));
     permute(&mut log, positions);
     log.formats.extend(log.contexts.iter().map(|context| context.format));
     log.skipped = records.skipped;
     log.fault_count = records.fault_count;
-    log.faults = records.faults;
+    log.faults = std::mem::take(&mut records.faults);
     log.zone = records.zone;
     (log.unknown_words, log.shapes) = records.unread.finish();
     chain_runs(&mut log);
     if let Some(notice) = records.limits.notice(&log) {
-        log.has_hit_limit = true;
+        log.gap = Some("a part of the log is beyond a limit".to_owned());
         log.notices.insert(0, notice);
+    }
+    if log.gap.is_none() && !log.events.is_empty() {
+        log.gap = gaps::find(&log, &records);
     }
     log
 }

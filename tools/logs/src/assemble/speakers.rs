@@ -4,12 +4,13 @@
 //! Group 0 is the unnamed Raft group, the only one in most logs.
 
 use super::identity::{DisplayNames, only};
-use crate::context::{Detail, Format, Servers};
+use crate::context::{Context, Detail, Format, Servers};
 use crate::event::{EventKind, Server};
-use crate::log::SourceFile;
-use crate::read::Records;
+use crate::log::{Log, SourceFile};
 use crate::read::names::{MAX_SERVERS, Names, compare, is_name_character};
 use crate::read::output::Groups;
+use crate::read::{Origin, Records, UnreadLine};
+use raftbank_text::count;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The speaker state of one stream and Raft group.
@@ -23,6 +24,58 @@ struct Stream {
     current: Option<Server>,
     /// Events that will get the speaker of the next line that names one.
     waiting: Vec<usize>,
+}
+
+/// Drops the free text that names no server, unless its file or prefix does: there are several, and
+/// no two servers print to this one. A pattern's line is kept there, as a guess. A whole cluster may
+/// have printed such lines, and two leaders would then pass for one.
+pub(super) fn doubt_nameless(records: &mut Records, log: &mut Log) {
+    let is_nameless = |origin: &Origin, context: &Context| {
+        !origin.has_speaker && matches!(context.format, Format::Prose | Format::Pattern)
+    };
+    let Records { events, contexts, origins, streams, unread, skipped, .. } = records;
+    if !origins.iter().zip(&*contexts).any(|(origin, context)| is_nameless(origin, context)) {
+        return;
+    }
+    let file_labels = labels(&log.files);
+    let label_of = |origin: &Origin| {
+        let stream = &streams[origin.stream as usize];
+        stream.source.as_deref().unwrap_or(&file_labels[stream.file])
+    };
+    let mut named: BTreeMap<&str, Servers> = BTreeMap::new();
+    for (event, origin) in events.iter().zip(&*origins) {
+        named
+            .entry(label_of(origin))
+            .or_default()
+            .extend(origin.has_speaker.then_some(event.server));
+    }
+
+    let mut kept = vec![true; events.len()];
+    let mut dropped = Vec::new();
+    for (position, (origin, context)) in origins.iter().zip(contexts).enumerate() {
+        let has_prefix = streams[origin.stream as usize].source.is_some();
+        let is_one_servers = (has_prefix || named.len() > 1) && named[label_of(origin)].len() < 2;
+        if !is_nameless(origin, context) || is_one_servers {
+            continue;
+        }
+        context.is_guess = true;
+        if context.format == Format::Prose {
+            let line = events[position].line;
+            unread.add_shape(line, &log.message_at(line, context));
+            dropped.push(line);
+            kept[position] = false;
+        }
+    }
+    *skipped += dropped.len();
+    log.notices.extend(dropped.first().map(|first| {
+        let lines = count(dropped.len(), "line");
+        format!(
+            "No server's name was recognised in {lines} about Raft, from {} on. A pattern with \
+             {{server}} says where the name is.",
+            log.place(*first)
+        )
+    }));
+    records.retain(&kept);
 }
 
 /// Attributes each line without a speaker to the last server named in its stream, or to the next
@@ -100,11 +153,15 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
                 Some(Detail::Unreachable { .. } | Detail::Launch | Detail::QuorumLost)
             );
             if is_telling && context.format.is_production() {
+                let is_win = matches!(event.kind, EventKind::Lead { .. });
+                let unread = UnreadLine { number: event.line, has_known_logger: false };
+                records.unread_lines.extend(is_win.then_some(unread));
                 event.kind = EventKind::Note;
                 context.detail = None;
             }
         }
     }
+    records.unread_lines.sort_by_key(|line| line.number);
     records.discard_events(&unnamed.into_iter().collect());
     match_addresses(records, &mut groups.names[0].1);
 }

@@ -14,6 +14,11 @@
 //! Some findings are valid only if no line is missing. They are downgraded to suspicions if the log
 //! shows gaps ([`prescan`]), as is any finding that depends on a guess.
 //!
+//! # No false all-clear
+//!
+//! Any line can prove a violation, but only an [exact](Format::is_exact) one counts as a check that
+//! passed. A suspicion leaves its invariant open, and a gap in the log leaves all of them open.
+//!
 //! # No clocks
 //!
 //! Events are checked in the order of their servers' terms, and each server's events in their own
@@ -64,10 +69,19 @@ pub const FINDINGS_KEPT: usize = 100;
 pub(super) struct Checkers {
     findings: Vec<Finding>,
     suspicions: Vec<Suspicion>,
-    /// For each invariant, the numbers of checks and of violations.
-    counts: [(u64, u64); Property::ALL.len()],
+    counts: [Counts; Property::ALL.len()],
+    /// Whether the event that is being checked is exact.
+    is_exact: bool,
     coverage: Coverage,
     run: Run,
+}
+
+/// The results for one invariant so far.
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    checks: u64,
+    broken: u64,
+    is_suspected: bool,
 }
 
 /// The checkers' state for one run.
@@ -172,7 +186,10 @@ impl Checkers {
             self.resolve_claim(server);
         }
         self.resolve_suspicion(event);
-        self.coverage.observe(event, context);
+        self.is_exact = context.is_exact();
+        if self.is_exact {
+            self.coverage.observe(event, context);
+        }
 
         // A server that reappears after a crash or a gap is taken to have restarted.
         let is_back = self.replica(server).role == Role::Down && event.kind.term() > 0;
@@ -243,14 +260,16 @@ impl Checkers {
     /// Returns the findings and the suspicions in time order, and the verdict on each invariant.
     pub(crate) fn finish(
         mut self,
+        log: &Log,
     ) -> (Vec<Finding>, Vec<Suspicion>, [Verdict; Property::ALL.len()]) {
         self.end_run();
         self.findings.sort_by_key(|finding| (finding.at_us, finding.line));
         self.suspicions.sort_by_key(|suspicion| (suspicion.finding.at_us, suspicion.finding.line));
         let verdicts = Property::ALL.map(|property| {
-            let (checks, broken) = self.counts[property as usize];
+            let Counts { checks, broken, is_suspected } = self.counts[property as usize];
             let missing = if broken > 0 { Vec::new() } else { self.coverage.missing(property) };
-            Verdict { promise: property, checks, broken, missing }
+            let is_open = broken == 0 && (is_suspected || log.gap.is_some());
+            Verdict { promise: property, checks: checks.max(broken), broken, missing, is_open }
         });
         (self.findings, self.suspicions, verdicts)
     }
@@ -288,9 +307,9 @@ impl Checkers {
         &self.run.names[server.index()]
     }
 
-    /// Counts one check of an invariant.
+    /// Counts one check of an invariant, unless its line is free text.
     fn check(&mut self, property: Property) {
-        self.counts[property as usize].0 += 1;
+        self.counts[property as usize].checks += u64::from(self.is_exact);
     }
 
     /// Converts an index back to the log's own numbering.
@@ -310,6 +329,7 @@ impl Checkers {
             Basis::WholeLog if prescan.has_missing_lines => Some(MISSING_LINES),
             Basis::WholeLog | Basis::Stated => ambiguity.as_deref(),
         };
+        self.counts[finding.promise as usize].is_suspected |= reason.is_some();
         match reason {
             Some(GUESS) if self.run.omits_guesses => {}
             Some(_) if self.suspicions.iter().any(|known| known.finding.text == finding.text) => {}
@@ -318,7 +338,7 @@ impl Checkers {
             }
             Some(_) => {}
             None => {
-                self.counts[finding.promise as usize].1 += 1;
+                self.counts[finding.promise as usize].broken += 1;
                 if self.findings.len() < FINDINGS_KEPT {
                     self.findings.push(finding);
                 }

@@ -14,7 +14,7 @@ mod pattern;
 pub(crate) mod production;
 mod prose;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod trace;
 
 pub use kind::KINDS;

@@ -18,7 +18,7 @@ pub(super) fn read(text: &str) -> Log {
     read_with(&[], text)
 }
 
-pub(super) fn seeded() -> ProptestConfig {
+pub(crate) fn seeded() -> ProptestConfig {
     ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Default::default() }
 }
 
@@ -157,7 +157,7 @@ fn a_value_may_contain_spaces() {
 fn a_pattern_maps_a_line_to_an_event() {
     for (pattern, line, expected) in [
         ("LEAD=chef {server} ab {term}", "10:00:00 x: chef  a-1\tab 12!", "a-1 Lead 12"),
-        ("lead = Runde {term} gewonnen", "Runde 3 gewonnen", "file Lead 3"),
+        ("lead = Runde {term} gewonnen", "Runde 3 gewonnen", "file Lead 3?"),
         ("GRANT={server} , {peer} {{{term}}}", "ja b,c {7}", "b -> c Grant 7"),
         ("COMMIT=<{server}>{_}bis {index}", "<4> fest (x) bis 9", "4 Commit index: 9"),
         ("CRASH=tot {server}", "untot 3", ""),

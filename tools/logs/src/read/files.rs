@@ -11,6 +11,12 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 /// Deflate expands at most about a thousandfold, so this much input yields a few megabytes.
 const GZIP_STEP: usize = 4096;
 
+/// The extensions of files that may lie beside logs, and are none.
+const NO_LOGS: [&str; 17] = [
+    "png", "jpg", "jpeg", "gif", "svg", "md", "conf", "hcl", "toml", "yaml", "yml", "db", "go",
+    "java", "py", "rs", "sh",
+];
+
 /// User-defined keywords and patterns for a log's own wording.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -28,7 +34,8 @@ pub struct Options {
 pub struct FileSet {
     reader: Reader,
     current: Option<(String, Packing)>,
-    notices: Vec<String>,
+    /// The notices and the gap that skipped files have caused so far.
+    log: Log,
     has_binary: bool,
 }
 
@@ -48,7 +55,7 @@ impl FileSet {
         let words: Vec<_> = options.words.iter().map(|(word, kind)| (&**word, &**kind)).collect();
         let mappings = Mappings { words: Words::new(&words), patterns: options.patterns.clone() };
         let reader = Reader::with_mappings(mappings);
-        Self { reader, current: None, notices: Vec::new(), has_binary: false }
+        Self { reader, current: None, log: Log::empty(), has_binary: false }
     }
 
     /// Creates a set with lower size limits.
@@ -89,7 +96,7 @@ impl FileSet {
     /// If no file has any text.
     pub fn finish(mut self) -> Result<Log, Unusable> {
         self.end_file();
-        let log = self.reader.into_log(self.notices);
+        let log = self.reader.into_log(self.log);
         log.map_err(|why| if self.has_binary { Unusable::Binary } else { why })
     }
 
@@ -99,12 +106,22 @@ impl FileSet {
         let is_whole = packing.finish(&mut self.reader) || self.reader.has_given_up();
         let is_text = self.reader.end_file(name.clone()).is_ok();
         self.has_binary |= !is_text || !is_whole;
-        if !is_text {
-            self.notices.push(format!("{name} is not text, and was skipped."));
-        } else if !is_whole {
-            self.notices.push(format!("{name} is damaged or cut off. Only its start was read."));
+        let notice = match (is_text, is_whole) {
+            (false, _) => format!("{name} is not text, and was skipped."),
+            (true, false) => format!("{name} is damaged or cut off. Only its start was read."),
+            (true, true) => return,
+        };
+        self.log.notices.push(notice);
+        if may_be_log(&name) {
+            self.log.gap.get_or_insert(format!("{name} could not be read, and may be a log"));
         }
     }
+}
+
+/// Whether a file with this name may be a log.
+pub(crate) fn may_be_log(name: &str) -> bool {
+    let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
+    !NO_LOGS.iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
 impl Packing {

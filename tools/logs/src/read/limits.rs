@@ -27,7 +27,6 @@ pub(crate) enum SizeLimit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Limit {
     LineBytes,
-    Words,
     Servers,
     Names,
     Groups,
@@ -110,7 +109,6 @@ impl Limit {
     fn amount(self) -> String {
         match self {
             Self::LineBytes => format!("{} MB in a line", MAX_LINE_BYTES / MEGABYTE),
-            Self::Words => "words in a line of free text".to_owned(),
             Self::Servers => format!("{MAX_SERVERS} servers"),
             Self::Names => format!("{MAX_NAMES} names and IDs of servers"),
             Self::Groups => format!("{} Raft groups", thousands(MAX_GROUPS as u64)),
@@ -122,7 +120,6 @@ impl Limit {
     fn effect(self) -> &'static str {
         match self {
             Self::LineBytes => "longer lines were skipped",
-            Self::Words => "such lines were read only in part",
             Self::Servers | Self::Names | Self::Groups => "further ones were not checked",
             Self::Sources => "further ones were not told apart",
             Self::Index => "lines with a higher one were skipped",

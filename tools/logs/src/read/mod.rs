@@ -27,9 +27,11 @@ mod unsupported;
 mod zone;
 
 pub(crate) use envelope::plain_text;
+pub(crate) use files::may_be_log;
 pub use files::{FileSet, Options};
 pub(crate) use limits::SizeLimit;
-pub(crate) use records::Records;
+pub(crate) use records::{Origin, Records, UnreadLine};
+pub(crate) use stream::Stream;
 #[cfg(test)]
 pub(crate) use tails::Size;
 pub use unread::Shape;
@@ -41,7 +43,7 @@ use crate::format::Mappings;
 use crate::log::{Log, Unusable};
 use parser::Parser;
 use raftbank_input::Decoder;
-use tails::{Tail, Tails};
+use tails::Tails;
 
 /// The maximum number of bytes kept of a log, after decompression and over all its files. Beyond
 /// that, each large file keeps its end.
@@ -141,7 +143,7 @@ impl Reader {
     /// If the input is empty, is not text, or contains no events.
     pub fn finish(mut self) -> Result<Log, Unusable> {
         self.end_file(String::new())?;
-        let log = self.into_log(Vec::new())?;
+        let log = self.into_log(Log::empty())?;
         log.unusable().map_or(Ok(log), Err)
     }
 
@@ -174,6 +176,7 @@ impl Reader {
             let file = self.tails.last();
             file.name = name;
             file.is_unfinished = is_unfinished;
+            file.code_page = self.decoder.code_page();
         }
         self.decoder = Decoder::default();
         self.pushed = 0;
@@ -189,15 +192,13 @@ impl Reader {
             self.parser.push(&text);
             return true;
         }
-        let Some(Tail { name, lines_left_out, is_unfinished, .. }) = self.tails.take_file() else {
-            return false;
-        };
-        self.parser.end_file(name, lines_left_out, is_unfinished);
+        let Some(file) = self.tails.take_file() else { return false };
+        self.parser.end_file(file);
         true
     }
 
-    /// Assembles the log, even if it has no events.
-    fn into_log(mut self, notices: Vec<String>) -> Result<Log, Unusable> {
+    /// Assembles the log, even if it has no events. `log` has what is known about skipped files.
+    fn into_log(mut self, log: Log) -> Result<Log, Unusable> {
         while self.parse_more() {}
         let Parser { text, lines, files, mut records, .. } = self.parser.join_rotated_files();
         let is_unfinished = files.iter().any(|file| file.is_unfinished);
@@ -207,7 +208,7 @@ impl Reader {
             return Err(Unusable::Empty);
         }
         records.finish();
-        let log = Log { text, lines, files, is_cut, size_limit, notices, ..Log::empty() };
+        let log = Log { text, lines, files, is_cut, size_limit, ..log };
         Ok(assemble::log(log, records))
     }
 }

@@ -172,11 +172,6 @@ impl Output {
         self.fault.get_or_insert(why);
     }
 
-    /// Notes that a part of a line of free text was not read, and may hold a violation.
-    pub(crate) fn cut_short(&mut self) {
-        self.limit = Some(Limit::Words);
-    }
-
     /// Whether the line is malformed, or beyond a limit.
     pub(crate) fn has_fault(&self) -> bool {
         self.fault.is_some() || self.limit.is_some()

@@ -1,6 +1,7 @@
 //! Splits decoded text into lines, and passes each to the [`Records`].
 
 use super::limits::Limit;
+use super::tails::Tail;
 use super::{MAX_LINE_BYTES, Records, rotation, trim};
 use crate::format::Mappings;
 use crate::log::SourceFile;
@@ -29,15 +30,24 @@ impl Parser {
         memchr::memchr_iter(b'\n', text).for_each(|feed| self.parse_line(offset + feed + 1));
     }
 
-    /// Ends the current file. If it `is_unfinished`, its last line is incomplete, and is dropped.
-    pub(super) fn end_file(&mut self, name: String, lines_left_out: u32, is_unfinished: bool) {
+    /// Ends the current file. If it is unfinished, its last line is incomplete, and is dropped.
+    pub(super) fn end_file(&mut self, file: Tail) {
+        let Tail { name, lines_left_out, is_unfinished, code_page, .. } = file;
         if is_unfinished {
             self.text.truncate(self.line_start);
         } else if self.line_start < self.text.len() {
             self.parse_line(self.text.len());
         }
         let lines = self.unfiled_lines();
-        self.files.push(SourceFile { name, lines, lines_left_out, is_unfinished });
+        let code_page = code_page.map(|code_page| code_page.name().to_owned());
+        self.files.push(SourceFile {
+            name,
+            lines,
+            lines_left_out,
+            is_unfinished,
+            code_page,
+            is_newest_first: false,
+        });
         self.records.end_file();
     }
 

@@ -10,7 +10,7 @@ use super::output::{Cue, Groups, Output};
 use super::stream::{Stream, TimedLine};
 use super::tester::{self, TestMarker};
 use super::time::{TimeFinder, Timestamp};
-use super::unread::Unread;
+use super::unread::{Unread, is_summary};
 use super::{FAULTS_KEPT, TimeZone};
 use crate::context::{Context, Detail, Failure, Format};
 use crate::event::{Event, EventKind, Server};
@@ -43,6 +43,10 @@ pub(crate) struct Records {
     pub fault_count: usize,
     pub limits: LimitsHit,
     pub unread: Unread,
+    /// The lines that no exact format has read, in their order.
+    pub unread_lines: Vec<UnreadLine>,
+    /// The first line that begins like a JSON record and is none.
+    pub first_broken_record: Option<u32>,
     pub zone: Option<TimeZone>,
     mappings: Mappings,
     output: Output,
@@ -50,6 +54,14 @@ pub(crate) struct Records {
     file: usize,
     /// The streams of the current file, by their sources.
     sources: BTreeMap<String, usize>,
+}
+
+/// A line that was skipped, or read only as free text.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct UnreadLine {
+    pub number: u32,
+    /// Whether it is a JSON record, or has the logger of a supported product.
+    pub has_known_logger: bool,
 }
 
 /// The stream and Raft group that an event comes from.
@@ -89,8 +101,9 @@ impl Records {
             || self.streams.iter().any(|stream| stream.survey.is_free_text());
         let shows_roles = self.shows_roles();
         let mut rejected = BTreeSet::new();
-        for (number, stream) in (0..).zip(&self.streams) {
+        for (number, stream) in (0..).zip(&mut self.streams) {
             let verdict = stream.survey.verdict(is_free_text);
+            stream.has_events &= verdict.is_none();
             if verdict.is_some() || shows_roles && stream.production.is_some() && !stream.has_raft {
                 rejected.insert(number);
             } else {
@@ -227,7 +240,6 @@ impl Records {
         let is_echo = is_fatal && line.time.is_none() && self.streams[stream].has_panicked;
         if is_echo || is_own && matches!(format, None | Some(Format::Prose)) {
             self.output.discard();
-            self.output.limit.take_if(|limit| *limit == Limit::Words);
             if is_fatal && !is_echo {
                 production::crash(line, &mut self.output);
             }
@@ -242,6 +254,14 @@ impl Records {
             if self.output.product == Some(Format::Etcd) { envelope.time } else { None };
         let format = self.place_launch(stream, line.time.or(collected), format);
         self.streams[stream].survey.add(number, line, envelope, format, &self.output);
+        if !format.is_some_and(|format| format.is_exact(self.output.is_guess)) && !is_summary(text)
+        {
+            let has_known_logger = self.output.product.is_some() || line.json.is_some();
+            self.unread_lines.push(UnreadLine { number, has_known_logger });
+        }
+        if line.json.is_none() && line.text.starts_with("{\"") && !self.output.has_events() {
+            self.first_broken_record.get_or_insert(number);
+        }
         if let Some(format) = format {
             return self.add(number, line, envelope, format, text);
         }
@@ -354,6 +374,7 @@ impl Records {
             let (stream, group) = (stream as u32, group as u16);
             self.origins.push(Origin { stream, group, has_speaker: speaker.is_some() });
         }
+        self.streams[stream].has_events = true;
         self.streams[stream].groups.extend((group > 0).then_some(group));
         self.streams[stream].set_server(server_format, envelope);
     }

@@ -47,6 +47,7 @@ pub(crate) struct Stream {
     pub(super) production: Option<Format>,
     /// The journal's name for that server's program.
     unit: Option<String>,
+    pub(super) has_events: bool,
     /// Whether an event shows that the process runs Raft. One that does not may be a client agent.
     pub(super) has_raft: bool,
     /// Whether the last event was a panic.
@@ -81,6 +82,11 @@ struct QuietLines {
 impl Stream {
     pub(super) fn new(file: usize, source: Option<&str>) -> Self {
         Self { file, source: source.map(str::to_owned), ..Self::default() }
+    }
+
+    /// Whether some line is a test's, a supported product's, or has an event that counts.
+    pub(crate) fn is_recognised(&self) -> bool {
+        self.has_events || self.survey.has_format || self.survey.logger.is_some()
     }
 
     /// Moves the clock to a line with an event, and returns that line's time on the program's

@@ -6,6 +6,7 @@
 
 use super::limits::SizeLimit;
 use super::{MAX_BYTES, MAX_LINES};
+use raftbank_input::CodePage;
 use std::collections::VecDeque;
 
 /// The unit in which text is dropped.
@@ -37,6 +38,7 @@ pub(super) struct Tail {
     pub lines_left_out: u32,
     /// Whether reading stopped before the file's end.
     pub is_unfinished: bool,
+    pub code_page: Option<CodePage>,
     blocks: VecDeque<Vec<u8>>,
     size: Size,
     /// Whether the first block begins within a line.

@@ -61,6 +61,8 @@ pub struct Shape {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unread {
     words: BTreeMap<String, usize>,
+    /// The first line that has one of `words`.
+    pub first_unknown_word: Option<u32>,
     /// The shapes, keyed by a hash of their pieces.
     shapes: BTreeMap<u64, Sample>,
 }
@@ -79,8 +81,9 @@ impl Unread {
         if is_summary(line.text) {
             return;
         }
-        self.add_shape(number, without_header(line.message.trim_ascii()));
+        self.add_shape(number, &line.message);
         let Some(word) = format::unknown_word(line.text) else { return };
+        self.first_unknown_word.get_or_insert(number);
         if let Some(count) = self.words.get_mut(word) {
             *count += 1;
         } else if self.words.len() < WORDS_KEPT {
@@ -88,7 +91,8 @@ impl Unread {
         }
     }
 
-    fn add_shape(&mut self, line: u32, message: &str) {
+    pub(crate) fn add_shape(&mut self, line: u32, message: &str) {
+        let message = without_header(message.trim_ascii());
         let text = &message[..message.floor_char_boundary(SAMPLE_BYTES)];
 
         // Hash the line with each number replaced, so that a known shape needs no allocation.
@@ -136,10 +140,10 @@ impl Unread {
     }
 
     /// Returns the unknown keywords and the shapes, most frequent first.
-    pub(crate) fn finish(self) -> (UnknownWords, Vec<Shape>) {
-        let mut words: Vec<_> = self.words.into_iter().collect();
+    pub(crate) fn finish(&mut self) -> (UnknownWords, Vec<Shape>) {
+        let mut words: Vec<_> = std::mem::take(&mut self.words).into_iter().collect();
         words.sort_by_key(|(_, count)| Reverse(*count));
-        let mut samples: Vec<_> = self.shapes.into_values().collect();
+        let mut samples: Vec<_> = std::mem::take(&mut self.shapes).into_values().collect();
         samples.sort_by_key(|sample| (Reverse(sample.count), sample.line));
         let shape = |sample: &Sample| Shape {
             template: sample.template(),

@@ -94,7 +94,7 @@ fn parts_of_a_test_share_a_cluster_while_terms_continue() {
 fn a_copy_of_a_file_or_a_missing_title_makes_no_second_leader() {
     let leads = HASHICORP_LEADS.replace(".000000Z", ".123456Z");
     let analysis = analyze(&[("a", &leads), ("copy", &leads)]);
-    assert_eq!((analysis.outcome, analysis.suspicions.len()), (Outcome::Holds, 1));
+    assert_eq!((analysis.outcome, analysis.suspicions.len()), (Outcome::CannotTell, 1));
     assert_eq!(
         finding_texts("Test (3A): a ...\n1 LEAD a term=1\n... Passed\n2 LEAD b term=1\n"),
         ""
@@ -188,7 +188,7 @@ fn a_violation_that_missing_lines_could_explain_is_a_suspicion() {
     let text = "0 START a term=0\n1 LEAD a term=1\n2 APPLY a index=1\n3 COMMIT a index=2\n3 APPLY a index=2\n\
                 4 COMMIT a index=1\n4 APPLY a index=1\n";
     let analysis = analyze(&[("", text)]);
-    assert_eq!((analysis.outcome, analysis.suspicions.len()), (Outcome::Holds, 2));
+    assert_eq!((analysis.outcome, analysis.suspicions.len()), (Outcome::CannotTell, 2));
     assert!(analysis.suspicions[0].reason.contains("restarted"));
 }
 
@@ -212,7 +212,7 @@ fn etcd_lines_with_a_benign_explanation_are_suspicions() {
     ] {
         let text: String = lines.iter().map(|line| format!("raft: {line}\n")).collect();
         let analysis = analyze(&[("", &text)]);
-        assert_eq!(analysis.outcome, Outcome::Holds, "{text}");
+        assert_eq!(analysis.doubt, Some(Doubt::Suspicion), "{text}");
         assert!(analysis.suspicions[0].reason.contains(reason), "{:?}", analysis.suspicions);
     }
 }

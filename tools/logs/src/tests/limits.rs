@@ -20,9 +20,6 @@ fn a_log_beyond_a_limit_is_not_found_safe() {
     for (text, limit) in [
         (servers(MAX_SERVERS + 1), "25 servers was hit at line 27"),
         ("x".repeat((1 << 20) + 1), "1 MB in a line was hit at line 2"),
-        (format!("{}S2 became leader in T2", "word ".repeat(200)), "free text was hit at line 2"),
-        (format!("S2 became leader, {}in T2", "word ".repeat(200)), "free text"),
-        (format!("S2 T2 log=[{}became leader]", "{1 7} ".repeat(20)), "free text"),
         (repeated(30, peer), "25 servers"),
         (repeated(70, peer), "64 names and IDs"),
         (repeated(1001, pod), "1,000 prefixes"),
@@ -56,7 +53,7 @@ fn a_dump_neither_hides_a_violation_nor_makes_one() {
         dump("{}", 1),
         ".".repeat(500),
     ] {
-        for (term, outcome) in [(2, Outcome::Broken), (3, Outcome::Holds)] {
+        for (term, outcome) in [(2, Outcome::Broken), (3, Outcome::CannotTell)] {
             let win = format!("server 2 became leader in term {term}");
             for line in [format!("{padding} {win}"), format!("{win} {padding}")] {
                 let analysis = analyze(&format!("server 1 became leader in term 2\n{line}"));
@@ -83,18 +80,6 @@ fn a_dump_neither_hides_a_violation_nor_makes_one() {
     };
     assert_ne!(outcome(&|server, log| format!("S{server} T2 {log} applyCh:0xc0")), Outcome::Broken);
     assert_eq!(outcome(&|server, log| format!("S{server} T2 applies {log}")), Outcome::Broken);
-}
-
-#[test]
-fn a_short_list_that_is_read_whole_hits_no_limit() {
-    let line = "S1 T2 applies entries [ApplyMsg { index: 1, command: 5 }]";
-    assert_eq!(analyze(&format!("{LEADS}{line}")).outcome, Outcome::Holds);
-}
-
-#[test]
-fn a_long_line_that_can_prove_nothing_hits_no_limit() {
-    let line = format!("S1 T2 has {}", "{1 100} ".repeat(500));
-    assert_eq!(analyze(&format!("{LEADS}{line}")).outcome, Outcome::Holds);
 }
 
 #[test]

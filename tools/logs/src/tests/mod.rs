@@ -2,6 +2,7 @@
 
 mod assembly;
 mod errors;
+mod gaps;
 mod go_test;
 mod harness;
 mod limits;

@@ -45,7 +45,8 @@ fn small_files_stay_whole_and_large_ones_share_the_rest_in_any_order() {
 
 #[test]
 fn files_that_just_fit_are_whole() {
-    let text = filler(7_999) + &format!("{:<49}\n", "1 LEAD S1 term=2");
+    let election = format!("{:<49}\n{:<49}\n", "1 TIMEOUT S1 term=2", "2 LEAD S1 term=2");
+    let text = filler(7_998) + &election;
     assert_eq!(text.len(), ROOM.bytes);
     assert_eq!(analyze(ROOM, &[("a", text.as_bytes())]).outcome, Outcome::Holds);
     let analysis = analyze(ROOM, &[("a", text.as_bytes()), ("b", b"\n")]);

@@ -44,7 +44,7 @@ fn a_panic_is_not_blamed_on_elections() {
         "Test (3C): Figure 8 (unreliable) panicked at raft.go:412 (pushEntries): index out of \
          range [31] with length 17."
     );
-    assert_eq!((analysis.outcome, analysis.recording_advice), (Outcome::Holds, None));
+    assert_eq!((analysis.outcome, analysis.recording_advice), (Outcome::CannotTell, None));
     assert_eq!(analysis.diagnoses[0].headline, "The last recognised leader is S1 in term 16.");
     assert_eq!(causes(text), []);
 }
@@ -58,7 +58,7 @@ fn a_students_own_panic_fails_its_test_only() {
         let analysis = analyze(text);
         let verdicts: Vec<_> = analysis.report.log.tests().iter().map(|test| test.passed).collect();
         assert_eq!(verdicts, [Some(true), Some(false)]);
-        assert_eq!((analysis.outcome, analysis.main_run()), (Outcome::Holds, Some(1)));
+        assert_eq!((analysis.outcome, analysis.main_run()), (Outcome::CannotTell, Some(1)));
         let [finding] = analysis.tester_findings.try_into().unwrap();
         assert_eq!((finding.test, finding.source.as_deref()), (1, Some("vote.go:71")));
     }
@@ -72,7 +72,7 @@ fn a_start_with_an_election_field_is_no_candidacy() {
         let mut candidacies = readings(&text);
         candidacies.retain(|reading| reading.contains("candidate"));
         assert_eq!(candidacies, ["2 becomes candidate in term 1"], "{wording}");
-        assert_eq!((causes(&text), analyze(&text).outcome), (vec![], Outcome::Holds));
+        assert_eq!((causes(&text), analyze(&text).outcome), (vec![], Outcome::CannotTell));
     }
 }
 
@@ -84,7 +84,7 @@ fn a_handlers_name_and_reply_do_not_reverse_a_vote() {
         assert!(readings[1].starts_with("0 votes for 2 in term 1"), "{readings:?}");
         assert!(readings[2].starts_with("1 votes for 2 in term 1"), "{readings:?}");
         let analysis = analyze(&text);
-        assert_eq!((analysis.outcome, analysis.suspicions), (Outcome::Holds, vec![]));
+        assert_eq!((analysis.outcome, analysis.suspicions), (Outcome::CannotTell, vec![]));
     }
 }
 
@@ -104,7 +104,7 @@ fn servers_that_restart_empty_within_a_test_are_the_same_cluster() {
     for title in ["  ... Passed\nTest (3C): b ...", "tickTest (3C): b ...", "Test\u{a0}(3C): b ..."]
     {
         let two_tests = text.replace("005500", &format!("{title}\n005500"));
-        assert_eq!(analyze(&two_tests).outcome, Outcome::Holds, "{title}");
+        assert_eq!(analyze(&two_tests).outcome, Outcome::CannotTell, "{title}");
     }
 }
 
@@ -112,7 +112,7 @@ fn servers_that_restart_empty_within_a_test_are_the_same_cluster() {
 fn majorities_without_a_win_are_a_cause_unless_the_test_explains_them() {
     let text = case!("everyone-votes-nobody-leads");
     let analysis = analyze(text);
-    assert_eq!((analysis.outcome, analysis.suspicions), (Outcome::Holds, vec![]));
+    assert_eq!((analysis.outcome, analysis.suspicions), (Outcome::CannotTell, vec![]));
     assert_eq!(
         analysis.diagnoses[0].causes[0].shown[0].text,
         "S1 and S2 had the votes of a majority in 6 elections; no win was recognised."
@@ -143,7 +143,7 @@ fn a_counter_that_outlasts_the_test_is_not_a_time() {
     assert!(!has_times(&ending("panic: no\nFAIL\t6.824/raft\t2.900s")));
     assert!(has_times(&text.replace("2.90s", "29.00s")));
     let analysis = analyze(text);
-    assert_eq!(analysis.outcome, Outcome::Holds);
+    assert_eq!(analysis.outcome, Outcome::CannotTell);
     assert_eq!(analysis.diagnoses[0].headline, "The last recognised leader is S0 in term 3.");
 }
 

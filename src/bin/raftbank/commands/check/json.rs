@@ -17,6 +17,7 @@ pub(super) fn render(analysis: &Analysis) -> String {
     let promises = report.verdicts.iter().map(|verdict| {
         json!({
             "promise": verdict.promise.name(), "checks": verdict.checks, "broken": verdict.broken,
+            "open": verdict.is_open,
             "print": list(&verdict.missing, |need| need.print().into()),
         })
     });
@@ -30,6 +31,7 @@ pub(super) fn render(analysis: &Analysis) -> String {
     let output = json!({
         "ok": analysis.outcome == Outcome::Holds,
         "verdict": analysis.outcome.name(),
+        "doubt": analysis.doubt.as_ref().map(|doubt| doubt.to_string()),
         "findings": findings.collect::<Value>(),
         "tester_findings": list(&analysis.tester_findings, |finding| tester_finding_json(log, finding)),
         "recording_advice": analysis.recording_advice,

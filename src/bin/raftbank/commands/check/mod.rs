@@ -47,8 +47,8 @@ pub(super) struct Arguments {
     port: Port,
 }
 
-/// The exit code is 0 if all checkable invariants held, 1 if one was violated, and 2 if nothing
-/// could be checked or the log is beyond a limit.
+/// The exit code is 0 if all checkable invariants held, 1 if one was violated, and 2 if the log
+/// cannot tell.
 pub(super) fn main(arguments: &Arguments) -> ExitCode {
     run(arguments).unwrap_or_else(|error| {
         errln!("{error}");

@@ -162,17 +162,26 @@ fn keep_comparable_values(lines: &mut Lines) {
 fn find_leaders(lines: &mut Lines) {
     use Content::Append;
 
-    // If the program announces its wins clearly, ignore the lines that only resemble one.
-    let is_victory = |event: &Event| matches!(event.kind, EventKind::Lead { .. });
-    if lines.iter().any(|(event, context)| is_victory(event) && !context.is_guess) {
-        let vague = prose(lines).filter(|(event, context)| is_victory(event) && context.is_guess);
-        vague.for_each(|(event, context)| demote(event, context));
+    // A line that only resembles a win adds nothing to a certain one, or without a term.
+    let wins = |lines: &Lines, takes_guesses: bool| -> BTreeSet<(u32, Server)> {
+        let wins = lines
+            .iter()
+            .filter(|(event, context)| is_victory(event) && (takes_guesses || !context.is_guess));
+        wins.map(|(event, _)| (event.kind.term(), event.server)).collect()
+    };
+    let certain = wins(lines, false);
+    for (event, context) in
+        prose(lines).filter(|(event, context)| is_victory(event) && context.is_guess)
+    {
+        let term = event.kind.term();
+        if certain.contains(&(term, event.server)) || term == 0 && !certain.is_empty() {
+            demote(event, context);
+        }
     }
 
-    // For the terms without a win, look for a server that acts as leader.
-    let victories = lines.iter().filter(|(event, _)| is_victory(event));
-    let mut terms: BTreeSet<u32> = victories.map(|(event, _)| event.kind.term()).collect();
-    let (has_victories, lack_terms) = (!terms.is_empty(), terms.contains(&0));
+    // A server that acts as leader has won too, whoever else has won its term.
+    let mut wins = wins(lines, true);
+    let (has_victories, lack_terms) = (!wins.is_empty(), wins.iter().any(|(term, _)| *term == 0));
     let mut is_leading = [false; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let is_leading = &mut is_leading[event.server.index()];
@@ -181,7 +190,9 @@ fn find_leaders(lines: &mut Lines) {
             (EventKind::Sent(Message { content: Append { term: term @ 1.., .. }, .. }), _) => term,
             // A follower's line names the leader, if no win does.
             (EventKind::Received(Message { peer, content: Append { term, .. }, .. }), _) => {
-                if !has_victories && term > 0 && !terms.contains(&term) {
+                let is_led =
+                    wins.range((term, Server(0))..).next().is_some_and(|win| win.0 == term);
+                if !has_victories && term > 0 && !is_led {
                     context.detail = Some(Detail::LeaderIs { leader: peer, term });
                 }
                 continue;
@@ -195,7 +206,11 @@ fn find_leaders(lines: &mut Lines) {
 
         // The first such line of a leadership becomes a guessed win. Later ones keep only their
         // term.
-        let is_new = if term == 0 { !has_victories && !*is_leading } else { terms.insert(term) };
+        let is_new = if term == 0 {
+            !has_victories && !*is_leading
+        } else {
+            wins.insert((term, event.server))
+        };
         if is_new && !lack_terms && (!has_victories || event.kind == EventKind::Note) {
             event.kind = EventKind::Lead { term };
             context.detail = None;
@@ -210,7 +225,11 @@ fn find_leaders(lines: &mut Lines) {
 }
 
 fn has_victories(lines: &Lines) -> bool {
-    lines.iter().any(|(event, _)| matches!(event.kind, EventKind::Lead { .. }))
+    lines.iter().any(|(event, _)| is_victory(event))
+}
+
+fn is_victory(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Lead { .. })
 }
 
 /// Drops duplicate wins. Many programs announce a win in several lines, or again with each late

@@ -28,7 +28,37 @@ pub(super) fn bind<'a>(line: &'a str, tokens: &[Token<'a>]) -> Vec<Token<'a>> {
             binder.word(*token);
         }
     }
+    remove_leading_arrow(&mut binder.tokens);
     binder.tokens
+}
+
+/// Removes an arrow that only draws the eye, as in `---> Node 1 is the leader`. It comes before any
+/// server, and the one after it acts or has a peer. That of `-> S2 RequestVote` is a direction.
+fn remove_leading_arrow(tokens: &mut Vec<Token>) {
+    use Word::{
+        Apply, ArrowLeft, ArrowRight, Become, Elected, Has, Is, Receive, Send, Start, StepDown,
+        Timeout, Win,
+    };
+    let is_server = |token: &&Token| matches!(token.word, Word::Server(_));
+    let Some(first) = tokens.iter().position(|token| is_verb(token.word)) else { return };
+    let (before, after) = (&tokens[..first], &tokens[first + 1..]);
+    let has_source =
+        before.iter().any(|token| is_server(&token) || matches!(token.word, Word::Role(_)))
+            || tokens[first].gap.binds()
+                && matches!(before.last(), Some(Token { word: Word::Number(_) | Word::State, .. }));
+    let verb = after.iter().map(|token| token.word).find(|word| is_verb(*word));
+    let acts = matches!(
+        verb,
+        Some(
+            Apply | Become | Elected | Has | Is | Receive | Send | Start | StepDown | Timeout | Win
+        )
+    );
+    if matches!(tokens[first].word, ArrowLeft | ArrowRight)
+        && !has_source
+        && (acts || after.iter().filter(is_server).count() > 1)
+    {
+        tokens.remove(first);
+    }
 }
 
 /// The output of [`bind`] so far.
@@ -238,6 +268,13 @@ impl<'a> Binder<'a> {
             }
             Word::GroupLabel if is_direct => Word::Group(number),
             Word::Field | Word::State if link != Some(Word::At) => Word::Field,
+            // In `the term of this member is 7`, the number is a term.
+            Word::Noun(_)
+                if (link == Some(Word::Is) || token.gap.has_assignment)
+                    && self.has_term_before(position) =>
+            {
+                Word::Term(TermKind::Own, u32::try_from(number).unwrap_or_default())
+            }
             Word::Noun(_) | Word::Id | Word::Role(_) if is_direct => {
                 return self.server(position, token, number);
             }
@@ -249,6 +286,19 @@ impl<'a> Binder<'a> {
         }
         self.tokens.push(Token { word, gap: label.gap, ..token });
         true
+    }
+
+    /// Whether words such as `term of this` come before the noun at `position`.
+    fn has_term_before(&self, position: usize) -> bool {
+        let mut before = self.tokens[..position]
+            .iter()
+            .rev()
+            .map(|token| token.word)
+            .filter(|word| *word != Word::Filler);
+        matches!(
+            (before.next(), before.next()),
+            (Some(Word::At | Word::For), Some(Word::TermLabel(_)))
+        )
     }
 
     /// Reassigns earlier terms to the received message, as for `T3` in `<- S1 RequestVote T3,

@@ -51,16 +51,6 @@ impl Token<'_> {
     pub(super) fn is_one_of(&self, spellings: &[&str]) -> bool {
         spellings.iter().any(|spelling| self.text.eq_ignore_ascii_case(spelling))
     }
-
-    /// Whether a line with this token may report a win, a vote or an applied command. Only those
-    /// can prove a violation.
-    fn may_be_evidence(&self) -> bool {
-        use Word::{Apply, Elected, Election, Grant, Vote, Win};
-        matches!(
-            self.word,
-            Word::Role(Role::Leader) | Elected | Election | Win | Vote | Grant | Apply
-        )
-    }
 }
 
 /// The whitespace and punctuation between a token and the previous one.
@@ -86,15 +76,8 @@ impl Gap {
     }
 }
 
-/// The tokens of a line.
-pub(super) struct Lexed<'a> {
-    pub tokens: Vec<Token<'a>>,
-    /// Whether tokens were left out that may hide a violation.
-    pub is_cut: bool,
-}
-
 /// Splits a line into at most [`MAX_TOKENS`] tokens.
-pub(super) fn tokens(line: &str) -> Lexed<'_> {
+pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
     let mut lexer = Lexer { line, tokens: Vec::with_capacity(24), ..Lexer::default() };
     while lexer.at < line.len() {
         let begins_word = lexer.at == 0 || b" \t[(".contains(&line.as_bytes()[lexer.at - 1]);
@@ -110,10 +93,8 @@ pub(super) fn tokens(line: &str) -> Lexed<'_> {
             symbol => lexer.symbol(symbol),
         }
     }
-    let Lexer { mut tokens, mut is_cut, .. } = lexer;
-    is_cut |= tokens.len() > MAX_TOKENS && tokens.iter().any(Token::may_be_evidence);
-    tokens.truncate(MAX_TOKENS);
-    Lexed { tokens, is_cut }
+    lexer.tokens.truncate(MAX_TOKENS);
+    lexer.tokens
 }
 
 #[derive(Default)]
@@ -123,7 +104,6 @@ struct Lexer<'a> {
     gap: Gap,
     tokens: Vec<Token<'a>>,
     lists: Vec<OpenList>,
-    is_cut: bool,
 }
 
 /// A list whose closing bracket is yet to come.
@@ -332,7 +312,6 @@ impl<'a> Lexer<'a> {
         if keeps_start && !is_long {
             return;
         }
-        self.is_cut |= self.tokens[start..].iter().any(Token::may_be_evidence);
         if keeps_start {
             self.tokens.truncate(start + MAX_LIST_TOKENS / 2);
         } else {

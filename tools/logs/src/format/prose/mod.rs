@@ -10,6 +10,7 @@
 //!
 //! # Caveats
 //!
+//! - Free text never shows that an invariant holds, since any wording may be missing here.
 //! - Only three statements can prove a violation: that the speaker became leader, granted its vote
 //!   or applied a command. They must be unambiguous, with one speaker and one term. Everything else
 //!   is marked as a guess.
@@ -81,13 +82,8 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> bool {
         return false;
     }
 
-    let lexed = lexer::tokens(header.text);
-    if lexed.is_cut {
-        out.cut_short();
-    }
-
     // Go on only if the line may be about Raft, and its speaker is not in doubt.
-    let mut sentence = Sentence::parse(header.text, &lexed.tokens, header.topic);
+    let mut sentence = Sentence::parse(header.text, &lexer::tokens(header.text), header.topic);
     if let Some(term) = header.term {
         sentence.prepend_term(term);
     }
@@ -153,8 +149,8 @@ fn set_speaker(sentence: &Sentence, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// Attributes a line without a server name to its file's server, unless it has an unrecognised
-/// subject.
+/// Keeps a line without a server's name, unless it has an unrecognised subject. `assemble::speakers`
+/// decides whether its file says who printed it.
 fn without_speaker(interpretation: Interpretation, sentence: &Sentence) -> Option<Interpretation> {
     let header = &sentence.tokens[..sentence.header_end];
     let has_subject = header.last().is_some_and(|token| {

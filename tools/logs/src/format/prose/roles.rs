@@ -165,6 +165,10 @@ fn victory(
         let term = sentence.received_term();
         return Some(Interpretation::note(Detail::LeaderIs { leader, term }));
     }
+    // In `S1 <- S2 became leader`, either may have won.
+    if sentence.peers().any(|peer| peer + 1 == verb && sentence.tokens[verb].gap.binds()) {
+        return None;
+    }
     let clause = sentence.clause(verb);
     let has_before = |words: &[Word]| sentence.has_in(clause.start..verb, words);
     // `S1: new leader elected` does not say who, but `new leader elected: S1` does.
@@ -178,7 +182,7 @@ fn victory(
     let has_subject = verb > 0
         && sentence.tokens[verb].gap.binds()
         && matches!(sentence.word(verb - 1), Word::Unknown | LEADER);
-    // `S1 <- S2 became leader` may be a message.
+    // `S1 became leader -> S2` may be a message.
     let has_peer = sentence.peers().any(|peer| clause.contains(&peer) && !sentence.has(Word::Vote));
 
     // A win can prove a violation, so it is certain only if nothing suggests another subject, term

@@ -255,7 +255,7 @@ fn logs_with_a_benign_explanation_give_no_findings() {
         "S0 became leader in T1 ~ S2 became leader in T2 ~ S1 became leader in T1",
         "Test (3A): x ... ~ 001000 LEAD S0 T1 became leader ~ 091000 LEAD S1 T1 became leader",
         "S0 starts election for T2 ~ S1 T2 votes for S0 ~ S2 starts election for T3 ~ S1 T2 votes for S2",
-        "voted for 1 in term 2 ~ voted for 0 in term 2",
+        "a  | voted for 1 in term 2 ~ a  | voted for 0 in term 2",
         "S0 became leader in T1 ~ S1 sends heartbeat to S0 in T1",
     ] {
         let report = analyze(log).report;

@@ -48,6 +48,9 @@ pub(crate) fn Report(Props { sidebar, is_fetched, send }: &Props) -> Html {
             if !details.is_empty() {
                 <p class="prose">{ typeset(details) }</p>
             }
+            if let Some(doubt) = &sidebar.doubt {
+                <p class="prose">{ doubt }</p>
+            }
             if sidebar.has_other_finding {
                 <div class="actions"><button class="button" data-repeats="" onclick={next}>{ "Next violation" }</button></div>
             }

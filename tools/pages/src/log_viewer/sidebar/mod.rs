@@ -5,7 +5,7 @@ mod tester;
 
 use super::{cite, names};
 use raftbank_logs::{
-    Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, TestFailure, Verdict,
+    Analysis, Diagnosis, Doubt, Health, Log, Outcome, Property, Statement, TestFailure, Verdict,
 };
 use raftbank_text::{count, list_or_nobody, thousands};
 
@@ -39,6 +39,8 @@ pub(crate) struct Sidebar {
     /// Whether there is a violation besides the displayed one.
     pub(crate) has_other_finding: bool,
     pub(crate) notices: Vec<String>,
+    /// The reason why there is no verdict, and how to get one.
+    pub(crate) doubt: Option<String>,
     pub(crate) checked: Vec<Check>,
     pub(crate) unchecked: Vec<Check>,
     pub(crate) coverage: String,
@@ -124,6 +126,7 @@ impl Sidebar {
             outcome: (analysis.outcome == Outcome::CannotTell)
                 .then_some((Outcome::CannotTell, cannot_tell)),
             notices: notices(log),
+            doubt: analysis.doubt.as_ref().map(doubt),
             checked: checks(checked),
             unchecked: checks(unchecked),
             coverage: coverage(log),
@@ -311,6 +314,11 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
         (run, problem(run).map_or(name.clone(), |problem| format!("{name} ({problem})")))
     });
     named.collect()
+}
+
+fn doubt(doubt: &Doubt) -> String {
+    let advice = " For a verdict, give a pattern for your wins, or print Raftbank’s lines.";
+    format!("There is no verdict: {doubt}.{}", if *doubt == Doubt::FreeText { advice } else { "" })
 }
 
 fn notices(log: &Log) -> Vec<String> {

@@ -11,7 +11,10 @@ mod errors;
 mod quote;
 mod verdict;
 
-use raftbank::logs::{Analysis, Outcome};
+use raftbank::logs::{Analysis, Doubt, Outcome};
+
+const HOW_TO_GET_A_VERDICT: &str = "For a verdict, print Raftbank's lines, or give your wording of a \
+    win: --line \"LEAD=node {server} won term {term}\"\n";
 
 /// The size of the screen that the default report should fit.
 const ROWS: usize = 30;
@@ -77,20 +80,15 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
     // The last paragraph says what the log shows about safety, and claims no more than was checked.
     // A violation has been described above.
     let has_failed = analysis.report.log.tests().iter().any(|test| test.passed == Some(false));
-    let has_checks = analysis.report.verdicts.iter().any(|verdict| analysis.has_checked(verdict));
-    let safety = match analysis.outcome {
-        Outcome::Broken => "",
+    let safety = match &analysis.doubt {
+        _ if analysis.outcome == Outcome::Broken => String::new(),
         _ if has_failed => {
-            "The log reader checks less than the tester, and proved nothing further.\n"
+            "The log reader checks less than the tester, and proved nothing further.\n".to_owned()
         }
-        Outcome::Holds if !analysis.suspicions.is_empty() => "No violation was proved.\n",
-        Outcome::Holds => "No violation was found in the lines that were recognised.\n",
-        // Only a limit leaves the verdict open after a check. The first notice names it.
-        Outcome::CannotTell if has_checks || analysis.report.log.is_cut => {
-            "Cannot tell whether it was safe: a part of the log is beyond a limit.\n"
-        }
-        Outcome::CannotTell => {
-            "Cannot tell whether it was safe: too little was recognised to check an invariant.\n"
+        None => "No violation was found in the lines that were recognised.\n".to_owned(),
+        Some(doubt) => {
+            let advice = if *doubt == Doubt::FreeText { HOW_TO_GET_A_VERDICT } else { "" };
+            format!("Cannot tell whether it was safe: {doubt}.\n{advice}")
         }
     };
     paragraphs.push(format!("{safety}{coverage}"));

@@ -41,7 +41,7 @@ fn an_unsupported_file_among_others_is_named() {
 fn dated_free_text_is_still_read() {
     for line in [
         "2024-03-01 10:00:00,124 INFO raft: Node 2 voted for Node 1 in term 2",
-        "2024-03-01 10:00:00,123 INFO starting election for term 2",
+        "2024-03-01 10:00:00,123 INFO n1 starting election for term 2",
         "2024/03/01 10:00:01 node 1 becomes leader",
     ] {
         let log = read_files(&[("a.log", line), ("b.log", "2024-03-01 10:00:00 INFO ready")]);
