@@ -19,7 +19,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 /// The words with which etcd and raft-rs, HashiCorp's Raft, and KRaft announce a win.
-const WIN_WORDINGS: [&str; 3] = ["became leader", "leader state", "transition to Leader"];
+const WIN_WORDINGS: [&str; 3] = ["became leader", "leader state", "Leader(localId"];
 
 /// Returns the first gap in a log that is otherwise complete, as a clause.
 pub(super) fn find(log: &Log, records: &Records) -> Option<String> {
@@ -116,7 +116,11 @@ fn possible_win(log: &Log, run: &Run, unread: &[UnreadLine]) -> Option<u32> {
         let mut leaders = wins.range((*term, Server(0))..=(*term, Server(u8::MAX)));
         *format != Format::Pattern && !wins.contains(&(*term, *server)) && leaders.next().is_some()
     };
-    campaigns.iter().filter(is_rival).find_map(|campaign| campaign.possible_win(log, run, unread))
+    let without_term = exact().find(|(event, _)| event.kind == EventKind::Lead { term: 0 });
+    let mut rivals = campaigns.iter().filter(is_rival);
+    rivals.find_map(|rival| {
+        without_term.map(|(win, _)| win.line).or_else(|| rival.possible_win(log, run, unread))
+    })
 }
 
 /// Returns the campaigns that these lines show.
@@ -135,25 +139,10 @@ fn campaigns<'a>(lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> Vec<C
                 previous.into_iter().for_each(|previous| previous.end_at(event.line));
                 latest[server.index()] = Some(campaigns.len());
                 let (start, format) = (event.line, context.format);
-                campaigns.push(Campaign {
-                    server,
-                    term,
-                    format,
-                    start,
-                    end: None,
-                    unclear_win: None,
-                });
+                campaigns.push(Campaign { server, term, format, start, end: None });
             }
             (_, EventKind::Follow { .. } | EventKind::Start { .. } | EventKind::Crash) => {
                 previous.into_iter().for_each(|previous| previous.end_at(event.line));
-            }
-            (_, EventKind::Lead { term: 0 }) => {
-                for position in latest.into_iter().flatten() {
-                    let campaign = &mut campaigns[position];
-                    if campaign.end.is_none() {
-                        campaign.unclear_win = Some(event.line);
-                    }
-                }
             }
             _ => {}
         }
@@ -169,8 +158,6 @@ struct Campaign {
     /// The first line that shows it, and the first that shows that it is over.
     start: u32,
     end: Option<u32>,
-    /// The line of a win in that time whose term is unknown.
-    unclear_win: Option<u32>,
 }
 
 impl Campaign {
@@ -186,16 +173,18 @@ impl Campaign {
             None if file.is_newest_first => (file.lines.start, file.lines.end),
             None => (self.start, file.lines.end),
         };
-        // A product prints much else in that time. Its damaged win still has the server's ID as a word,
-        // or else the rest of its wording, unless the file was cut within it.
+        // A product prints much else in that time. Its damaged win still has its wording, or a part of
+        // that and the server's ID, unless the file was cut within it.
         let is_cut = |number: u32| {
             let next = log.lines.get(number as usize).map_or(log.text.len(), |next| *next as usize);
             log.text[next - 1] != b'\n'
         };
         let id = log.id_in(run, self.server);
         let resembles_win = |text: Cow<str>| {
-            WIN_WORDINGS.iter().any(|wording| text.contains(wording))
-                || text.split(' ').any(|word| word.rsplit('"').next() == Some(id))
+            let has_id = text.split(' ').any(|word| word.rsplit('"').next() == Some(id));
+            let has_part =
+                |wording: &str| wording.split([' ', '(']).any(|word| text.contains(word));
+            WIN_WORDINGS.iter().any(|wording| text.contains(wording) || has_id && has_part(wording))
         };
         let may_be_win = |line: &&UnreadLine| {
             self.format == Format::Own
@@ -204,7 +193,7 @@ impl Campaign {
                 || log.line(line.number).is_some_and(resembles_win)
         };
         let lines = within(unread, start, end);
-        lines.iter().find(may_be_win).map(|line| line.number).or(self.unclear_win)
+        lines.iter().find(may_be_win).map(|line| line.number)
     }
 }
 
