@@ -260,7 +260,10 @@ fn a_table_in_windows_1252_plays_as_its_twin_in_utf_8() {
                  05.01.2026;Zoë;José;10,00 €\r\n06.01.2026;José;Zoë;3,- €\r\nSumme;;;13,00 €\r\n";
     let byte = |letter| if letter == '€' { 0x80 } else { u8::try_from(letter).unwrap() };
     let (code, output) = result("run", table.chars().map(byte).collect::<Vec<_>>());
-    assert_eq!((code, output.clone()), result("run", table));
+    let (twin_code, twin) = result("run", table);
+    let guess = "FILE: The file is not in UTF-8, and was read as windows-1252. If that is wrong, \
+                 save it as UTF-8.\n";
+    assert_eq!((code, &output), (twin_code, &(twin + guess)));
     assert!(output.contains("José is Alice and Zoë is Bob"), "{output}");
     assert!(output.contains("Alice 93, Bob 107, total 200"), "{output}");
 }

@@ -121,6 +121,16 @@ fn assert_same_output(output: &str, release: &str, file: &str) {
                 continue;
             }
             for (column, cell) in &released {
+                // The release joined two links for their name alone. Each keeps its own marks.
+                let is_of_joining = column.ends_with(" together")
+                    || column == "notes" && cell.starts_with("same name");
+                if name == "shared.csv" && is_of_joining {
+                    assert!(
+                        row.get(column).is_none_or(|note| note.contains("each counts alone")),
+                        "{row:?}"
+                    );
+                    continue;
+                }
                 // From 0.9.0 on, a note counts the lessons of the course, which may change.
                 if column == "notes" && release != RELEASE {
                     assert_eq!(row[column].is_empty(), cell.is_empty(), "{file}: {row:?}");
@@ -135,6 +145,12 @@ fn assert_same_output(output: &str, release: &str, file: &str) {
         for (line, released) in output.lines().zip(released.lines()) {
             assert_has_fields(&parse(line), &parse(released), file);
         }
+    } else if name == "check_found.json" {
+        // The release counted three votes in free text as checks.
+        let mut released = parse(&released);
+        assert_eq!(released["promises"][5]["checks"], 8);
+        released["promises"][5]["checks"] = 5.into();
+        assert_extends(&parse(output), &released, file);
     } else {
         assert_extends_file(output, &format!("{release}/{file}"));
     }
