@@ -51,6 +51,9 @@ pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Optio
             return Some(Format::Pattern);
         }
     }
+    if out.has_fault() {
+        return None;
+    }
     harness::parse(line, out);
     if found(out) {
         return Some(Format::Own);

@@ -40,6 +40,8 @@ pub struct Pattern {
     source: String,
     kind: Kind,
     regex: Regex,
+    /// For a win, the [`loosened`] pattern. A line that matches only that is malformed.
+    near_miss: Option<Regex>,
 }
 
 /// The reason why a text is not a valid [`Pattern`].
@@ -87,9 +89,16 @@ impl Pattern {
     /// prefixes.
     pub(super) fn parse_line(&self, line: &Line, out: &mut Output) {
         // Most lines do not match, and testing that needs no allocation.
-        let text = [&*line.message, line.whole].into_iter().find(|text| self.regex.is_match(text));
-        if let Some(text) = text {
-            self.read(text, line, out);
+        let find = |regex: &Regex| {
+            [&*line.message, line.whole].into_iter().find(|text| regex.is_match(text))
+        };
+        if self.near_miss.as_ref().is_some_and(|near_miss| find(near_miss).is_none()) {
+            return;
+        }
+        match find(&self.regex) {
+            Some(text) => _ = self.read(text, line, out),
+            None if self.near_miss.is_some() => out.fault(format!("it nearly matches '{self}'")),
+            None => {}
         }
     }
 
@@ -164,8 +173,10 @@ impl FromStr for Pattern {
         let parts = split(template.trim_ascii())?;
         check_needs(kind, &parts)?;
         // The expression is valid by construction, so it can fail only by its size.
-        let regex = Regex::new(&expression(&parts)).map_err(|_| PatternError::TooLong)?;
-        Ok(Self { source: source.to_owned(), kind, regex })
+        let compile =
+            |parts: &[Part]| Regex::new(&expression(parts)).map_err(|_| PatternError::TooLong);
+        let near_miss = (kind == Kind::Lead).then(|| compile(&loosened(&parts))).transpose()?;
+        Ok(Self { source: source.to_owned(), kind, regex: compile(&parts)?, near_miss })
     }
 }
 
@@ -233,6 +244,22 @@ fn check_needs(kind: Kind, parts: &[Part]) -> Result<(), PatternError> {
         Err(Missing::Index) => "index",
     };
     Err(PatternError::MissingPlaceholder { kind: kind.name(), placeholder })
+}
+
+/// Returns a pattern that also matches if its term is no number, or is missing at the line's end.
+fn loosened(parts: &[Part]) -> Vec<Part> {
+    let loosen = |part: &Part| match *part {
+        Part::Placeholder { name: "term", .. } => {
+            Part::Placeholder { name: "term", matches: "[^ ]*" }
+        }
+        other => other,
+    };
+    match parts {
+        [start @ .., Part::Literal(_), Part::Blank, Part::Placeholder { name: "term", .. }] => {
+            parts[..=start.len()].to_vec()
+        }
+        _ => parts.iter().map(loosen).collect(),
+    }
 }
 
 /// Builds the regular expression for a pattern's parts.

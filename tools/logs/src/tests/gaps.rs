@@ -161,6 +161,11 @@ fn a_pattern_gives_free_text_a_verdict() {
     for other in [&garbled, &b"S2 T2 became leader"[..]] {
         assert!(!is_found_safe(&of_files(&pattern, &[("a", log.as_bytes()), ("b", other)])));
     }
+    for damaged in ["node 2 won term x", "node 2 won term"] {
+        let log = format!("node 1 won term 3\n{damaged}\n");
+        let analysis = of_files(&["LEAD=node {server} won term {term}"], &[("a", log.as_bytes())]);
+        assert_eq!(analysis.doubt, Some(Doubt::Gap("line 2 is malformed".to_owned())));
+    }
     // Two servers must not pass for one that is named after their file.
     let nameless = b"[north] won term 5\n[south] won term 5\n";
     assert!(!is_found_safe(&of_files(&["LEAD=won term {term}"], &[("a", nameless)])));
