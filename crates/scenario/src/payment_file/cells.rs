@@ -118,7 +118,16 @@ fn without_brackets(text: &str) -> &str {
 pub(super) fn rows<'a>(lines: &'a [Line<'a>], separator: Separator) -> Vec<Row<'a>> {
     let delimiter = if let Delimiter(delimiter) = separator { delimiter } else { ' ' };
     // The space keeps the reader from skipping a line that has become empty.
-    let text: String = lines.iter().map(|line| as_csv(line, delimiter) + " \n").collect();
+    let mut is_in_quotes = false;
+    let line_of_csv = |line: &Line| {
+        // A quote in a comment must not swallow the lines below it.
+        if line.has_hash && line.content.starts_with("# ") && !is_in_quotes {
+            return line.content.replace('"', "") + " \n";
+        }
+        is_in_quotes ^= line.content.matches('"').count() % 2 == 1;
+        as_csv(&line.content, delimiter) + " \n"
+    };
+    let text: String = lines.iter().map(line_of_csv).collect();
     let mut builder = csv::ReaderBuilder::new();
     builder.delimiter(delimiter as u8).has_headers(false).flexible(true);
     let mut reader = builder.from_reader(text.as_bytes());
@@ -141,11 +150,7 @@ pub(super) fn rows<'a>(lines: &'a [Line<'a>], separator: Separator) -> Vec<Row<'
 }
 
 /// Undoes what people type and CSV does not allow: spaces before a quote, and gaps as separators.
-fn as_csv(Line { content, has_hash, .. }: &Line, delimiter: char) -> String {
-    // A quote in a comment must not swallow the lines below it.
-    if *has_hash && content.starts_with("# ") {
-        return content.replace('"', "");
-    }
+fn as_csv(content: &str, delimiter: char) -> String {
     let aligned: Vec<_> =
         content.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect();
     let without_indent = |part: &str| match part.trim_start() {

@@ -16,6 +16,7 @@ fn a_column_that_cannot_change_a_row_is_skipped() {
     for column in [
         "Memo|rent|failed exam|",
         "Note|# 12 Oak St|#2|5 # x",
+        "Note|\"flat\n# 5\"|tea|",
         "Ref|Alice pays Bob 10|A -> B: 1|#tea",
         "Date|Monday||Friday",
         "No.|7|3|9",
@@ -85,6 +86,8 @@ fn dates_that_run_backwards_are_refused_if_the_order_matters() {
         ["02.04.2026", "28.03.2026"],
         ["4/2/26", "3/28/26"],
         ["Feb 2, 2026", "Jan 28, 2026"],
+        ["Wed, 7 Jan", "Mon, 5 Jan"],
+        ["46120", "46100"],
         ["2 Jan 2027", "28 Dec 2026"],
         ["3/28/2026 1:05 PM", "3/28/2026 11:40 AM"],
         ["2026-03-20;14:00", "2026-03-20;9:30"],
@@ -94,7 +97,7 @@ fn dates_that_run_backwards_are_refused_if_the_order_matters() {
         assert_eq!(scenario([earlier, later], 100), None, "{later}");
     }
     assert_eq!(scenario(["2026-03-20", ""], 100), None);
-    for unclear in [["01/02/2026", "02/01/2026"], ["gestern", "vorgestern"]] {
+    for unclear in [["01/02/2026", "02/01/2026"], ["gestern", "vorgestern"], ["2 Jan", "28 Dec"]] {
         assert_eq!(scenario(unclear, 100), error(), "{unclear:?}");
     }
 }

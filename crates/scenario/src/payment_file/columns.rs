@@ -24,7 +24,7 @@ const DATES: &str = "date, day, week, month, time, timestamp, datetime, when, cr
 const PAID: &str = "paid, done, completed, settled, cleared, sent, bezahlt, erledigt, payé, pagado";
 
 /// The words in the heading of a status.
-const STATUSES: &str = "status, state, result, outcome, stage, type, kind, zustand, typ, art, \
+const STATUSES: &str = "status, state, result, outcome, stage, progress, type, kind, zustand, typ, art, \
     statut, état, estado, estatus, tipo, stato, stan, stav, durum, статус, 状态";
 
 /// The statuses of a payment that was made, besides those in [`PAID`].

@@ -18,6 +18,9 @@ const MONTHS: [&str; 12] = [
     "december",
 ];
 
+const WEEKDAYS: [&str; 7] =
+    ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+
 /// The words in a date or a time that say nothing about its order.
 const WORDS: [&str; 11] = ["t", "z", "utc", "gmt", "st", "nd", "rd", "th", "年", "月", "日"];
 
@@ -36,13 +39,17 @@ type Moment = [u32; NUMBERS_MAX];
 #[derive(Clone, Copy)]
 struct Written {
     numbers: [u32; NUMBERS_MAX],
+    count: usize,
     /// The position of the month, if it was written as a word.
     month: Option<usize>,
 }
 
 /// Whether a cell is a date, perhaps with a time of day.
 pub(super) fn is_date(cell: &str) -> bool {
-    Written::of(cell).is_some_and(|date| FORMS.into_iter().any(|form| date.moment(form).is_some()))
+    // Without a year or a month's name, `2.50` would be one.
+    let date =
+        Written::of(cell).filter(|date| date.count > 2 || date.count == 2 && date.month.is_some());
+    date.is_some_and(|date| FORMS.into_iter().any(|form| date.moment(form).is_some()))
 }
 
 /// An order of the payments that a column of dates may mean, and that is not the file's.
@@ -90,7 +97,14 @@ fn orders(cells: &[String]) -> Vec<Vec<usize>> {
             .collect()
     };
     let backwards = || Vec::from_iter((0..cells.len()).rev());
-    let readings: Vec<_> = FORMS.into_iter().filter_map(moments).collect();
+    // Without a year, December may come before January.
+    let is_clear = |moments: &Vec<Moment>| {
+        let months = || {
+            moments.iter().filter(|moment| moment[0] == 0 && moment[1] > 0).map(|moment| moment[1])
+        };
+        months().max().zip(months().min()).is_none_or(|(last, first)| last - first < 7)
+    };
+    let readings: Vec<_> = FORMS.into_iter().filter_map(moments).filter(is_clear).collect();
     if readings.is_empty() {
         return vec![backwards()];
     }
@@ -107,8 +121,8 @@ fn orders(cells: &[String]) -> Vec<Vec<usize>> {
 impl Written {
     fn of(cell: &str) -> Option<Self> {
         let cell = cell.to_lowercase();
-        let mut date = Self { numbers: [0; NUMBERS_MAX], month: None };
-        let (mut rest, mut count) = (&*cell, 0);
+        let mut date = Self { numbers: [0; NUMBERS_MAX], count: 0, month: None };
+        let mut rest = &*cell;
         while let Some(start) = rest.find(char::is_alphanumeric) {
             let is_number = rest[start..].starts_with(|first: char| first.is_ascii_digit());
             let has_ended =
@@ -116,30 +130,34 @@ impl Written {
             let part;
             (part, rest) =
                 rest[start..].split_at(rest[start..].find(has_ended).unwrap_or(rest.len() - start));
+            let is_named = |name: &&str| name.starts_with(part) && part.len() > 2;
             let number = match part {
                 _ if is_number => part.parse().ok()?,
                 "am" | "pm" => {
                     date.numbers[3] = date.numbers[3] % 12 + if part == "pm" { 12 } else { 0 };
                     continue;
                 }
-                _ if WORDS.contains(&part) => continue,
+                _ if WORDS.contains(&part) || WEEKDAYS.iter().any(is_named) => continue,
                 _ => {
-                    date.month = Some(count);
-                    1 + MONTHS.iter().position(|name| name.starts_with(part) && part.len() > 2)?
-                        as u32
+                    date.month = Some(date.count);
+                    1 + MONTHS.iter().position(is_named)? as u32
                 }
             };
-            *date.numbers.get_mut(count)? = number;
-            count += 1;
+            *date.numbers.get_mut(date.count)? = number;
+            date.count += 1;
         }
         Some(date)
     }
 
     /// Returns its moment, if it can have this form.
     fn moment(self, form: Form) -> Option<Moment> {
+        // A single number counts days or seconds.
+        if self.count == 1 {
+            return Some(self.numbers);
+        }
         let [year, month, day] = form.map(|position| self.numbers[position]);
         // A year comes first only with all its digits.
-        let is_valid = year >= if form[0] == 0 { 1900 } else { 10 }
+        let is_valid = (form[0] > 0 || year >= 1900)
             && (1..=12).contains(&month)
             && (1..=31).contains(&day)
             && self.month.is_none_or(|position| position == form[1]);

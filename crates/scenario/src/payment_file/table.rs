@@ -192,7 +192,11 @@ impl<'a> Body<'a> {
         let layout = self.layout;
         let Some(header) = &layout.header else { return Ok(Vec::new()) };
         let (positions, width) = layout.columns();
-        let rows = self.payments.iter().map(|(row, ..)| *row).filter(|_| width > COLUMNS.len());
+        let rows = self
+            .payments
+            .iter()
+            .map(|(row, ..)| *row)
+            .filter(|row| width > COLUMNS.len() && layout.sentence(row).is_none());
         let rows: Vec<_> = rows.map(|row| (row.line(), layout.aligned(row))).collect();
         let mut dated = Vec::new();
         for (position, heading) in layout.aligned(header).into_iter().enumerate() {

@@ -226,6 +226,7 @@ fn a_payment_may_be_written_as_raftbank_writes_it() {
             }
         }
     }
+    assert_eq!(played("from -> to: amount\nAlice -> Bob: 10"), "Alice Bob 10");
     for (line, cause) in [
         ("Alice -> Bob", "amount is empty"),
         ("Alice pays Bob ten", "not a number"),
