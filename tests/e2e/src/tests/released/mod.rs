@@ -2,9 +2,11 @@
 //! (`tests/released`), and leaves a newer version's bank untouched.
 
 mod profile;
+mod workbooks;
 mod written_work;
 
 pub(crate) use profile::*;
+pub(crate) use workbooks::*;
 pub(crate) use written_work::*;
 
 use super::banks::open_bank;
@@ -25,7 +27,8 @@ const RESTORE_STORAGE: &str = "
       request.onerror = () => reject(request.error);
     });
     return (async () => {
-      for (const name of ['raftbank', 'raftbank-banks', 'raftbank-work', 'raftbank-own-log']) {
+      const usual = ['raftbank', 'raftbank-banks', 'raftbank-work', 'raftbank-own-log'];
+      for (const name of new Set([...usual, ...files.map((file) => file.database)])) {
         await result(indexedDB.deleteDatabase(name));
       }
       for (const name of new Set(files.map((file) => file.database))) {
@@ -47,9 +50,16 @@ const RESTORE_STORAGE: &str = "
 /// The localStorage of a browser that was killed before it flushed any batch of the journal.
 const UNFLUSHED_STORAGE: &str = r#"{"raftbank-journal": "0"}"#;
 
+/// Release 0.9.0, the first with a workbook for each student.
+const WITH_WORKBOOKS: &str = "d0325c0d";
+
 pub(crate) fn read(path: &str) -> String {
+    String::from_utf8(read_bytes(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+fn read_bytes(path: &str) -> Vec<u8> {
     let path = format!("{}/../released/{path}", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+    std::fs::read(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
 /// Navigates to a same-origin document that does not run the bank.
@@ -74,8 +84,19 @@ pub(crate) async fn install_bank(page: &Page, address: &str, release: &str) {
 /// Leaves the page, and writes a release's storage. `keys` is localStorage as JSON, and `stores` names
 /// a file of the release for each store of IndexedDB.
 async fn restore_storage(page: &Page, release: &str, keys: &str, stores: &[&str]) {
+    restore_storage_at(page, page.address(), release, keys, stores).await;
+}
+
+/// Does the same for the origin of another address.
+async fn restore_storage_at(
+    page: &Page,
+    address: &str,
+    release: &str,
+    keys: &str,
+    stores: &[&str],
+) {
     page.state().await;
-    navigate_away(page, page.address()).await;
+    navigate_away(page, address).await;
     let stores: Vec<_> = stores.iter().map(|file| read(&format!("{release}/{file}"))).collect();
     page.run(RESTORE_STORAGE, vec![json!(keys), json!(stores)]).await;
 }
@@ -140,6 +161,23 @@ pub(crate) async fn released_links_open_a_step_a_solution_and_the_lab(page: &Pag
     open("lab.link").await;
     sidebar.shows("How does the leader repair a follower?").await;
     assert_eq!(sidebar.choice("Follower").value().await, "S5");
+}
+
+pub(crate) async fn released_links_open_a_teachers_lesson_and_a_handler(page: &Page) {
+    let open = async |file: &str| {
+        let link = read(&format!("{WITH_WORKBOOKS}/{file}"));
+        let (_, fragment) = link.trim().split_once('#').expect("a link has a fragment");
+        page.go_afresh(&format!("{}#{fragment}", page.address())).await;
+    };
+    page.state().await;
+    open("lesson.link").await;
+    page.sidebar().shows("It has won term 1.").await;
+    open("handler.link").await;
+    let marked = "return document.querySelector('.is-handler')?.textContent ?? ''";
+    page.wait_patiently("the handler is marked", async || {
+        page.run(marked, vec![]).await.to_string().contains("fn on_request_vote(")
+    })
+    .await;
 }
 
 pub(crate) async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
@@ -209,4 +247,18 @@ pub(crate) async fn a_table_in_windows_1252_is_played(page: &Page) {
     page.sidebar().shows("José is Alice and Zoë is Bob").await;
     wait_for_alice_balance(page, 90).await;
     assert!(has_decoder().await);
+}
+
+pub(crate) async fn released_files_of_payments_end_with_their_balances(page: &Page) {
+    page.state().await;
+    for (file, balances) in [
+        ("columns.csv", json!({ "Alice": 115, "Bob": 106, "Carol": 79 })),
+        ("kept_name.txt", json!({ "Alice": 95, "Bob": 96, "Carol": 107, "Dave": 102 })),
+    ] {
+        page.drop_file(read_bytes(&format!("{WITH_WORKBOOKS}/payments/{file}"))).await;
+        page.wait_until(&format!("{file} ends at {balances}"), async || {
+            page.servers().await.iter().any(|server| server["balances"] == balances)
+        })
+        .await;
+    }
 }

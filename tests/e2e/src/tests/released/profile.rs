@@ -2,7 +2,7 @@
 //! were made in it.
 
 use super::written_work::{UNPACK_HOMEWORK, expect_csv, homework_link};
-use super::{navigate_away, open_journal, read, restore_storage};
+use super::{WITH_WORKBOOKS, navigate_away, open_journal, read, restore_storage};
 use crate::tests::banks::{expect_status, listed, open_list};
 use e2e::Page;
 use serde_json::{Value, json};
@@ -10,37 +10,50 @@ use serde_json::{Value, json};
 /// The names that differ between the profiles of two releases.
 pub(super) struct Profile {
     pub release: &'static str,
-    /// The banks, in the order of *Your banks*. The first is open.
+    /// The banks, in the order of *Your banks*.
     names: &'static [&'static str],
-    /// The bank in `downloaded.bank.json`.
-    downloaded: &'static str,
+    /// The bank that is open.
+    open: &'static str,
+    /// The bank in `downloaded.bank.json`, if the release has that file.
+    downloaded: Option<&'static str>,
     /// The script that `change.link` opens, unless an earlier release has the same link and draft.
     pub linked_script: Option<&'static str>,
 }
 
-pub(super) const PROFILES: [Profile; 4] = [
+pub(super) const PROFILES: [Profile; 5] = [
     Profile {
         release: "46b5c647",
         names: &["Holiday", "Café “Zürich”", "Rent"],
-        downloaded: "Café “Zürich”",
+        open: "Holiday",
+        downloaded: Some("Café “Zürich”"),
         linked_script: Some("change.rhai"),
     },
     Profile {
         release: "3065275c",
         names: &["Attacked", "Paper “Zürich”", "Rent"],
-        downloaded: "Paper “Zürich”",
+        open: "Attacked",
+        downloaded: Some("Paper “Zürich”"),
         linked_script: Some("change_earlier_1.rhai"),
     },
     Profile {
         release: "3a1f8f4d",
         names: &["Attacked", "Paper “Zürich”", "Rent"],
-        downloaded: "Paper “Zürich”",
+        open: "Attacked",
+        downloaded: Some("Paper “Zürich”"),
         linked_script: None,
     },
     Profile {
         release: "21ce56d3",
         names: &["Attacked", "Forged (before tampering)", "Forged", "From a file “Zürich”", "Rent"],
-        downloaded: "From a file “Zürich”",
+        open: "Attacked",
+        downloaded: Some("From a file “Zürich”"),
+        linked_script: None,
+    },
+    Profile {
+        release: WITH_WORKBOOKS,
+        names: &["Extensions", "Paper “Zürich”"],
+        open: "Paper “Zürich”",
+        downloaded: None,
         linked_script: None,
     },
 ];
@@ -49,15 +62,24 @@ pub(super) fn read_json(path: &str) -> Value {
     serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Leaves the page, and writes all that a release stored in one browser profile.
-pub(super) async fn restore_profile(page: &Page, release: &str) {
+/// Names the file of each store of IndexedDB in a release's profile.
+pub(super) fn stores_of(release: &str) -> Vec<&'static str> {
     let mut stores =
         vec!["indexedDB.json", "indexedDB.banks.entries.json", "indexedDB.banks.keys.json"];
     // Release 0.6.0 added the copy of written work.
     if !["46b5c647", "3065275c"].contains(&release) {
         stores.push("indexedDB.work.json");
     }
-    restore_storage(page, release, &read(&format!("{release}/localStorage.json")), &stores).await;
+    if release == WITH_WORKBOOKS {
+        stores.push("indexedDB.course_work.json");
+    }
+    stores
+}
+
+/// Leaves the page, and writes all that a release stored in one browser profile.
+pub(super) async fn restore_profile(page: &Page, release: &str) {
+    let keys = read(&format!("{release}/localStorage.json"));
+    restore_storage(page, release, &keys, &stores_of(release)).await;
 }
 
 pub(super) async fn open_profile(page: &Page, release: &str) {
@@ -98,15 +120,15 @@ async fn wait_for_bank(page: &Page, release: &str, name: &str) {
     page.assert_no_violations().await;
 }
 
-/// Waits until `raftbank.banks()` lists exactly these banks of a release, of which the first is
-/// open. The order of the list is not compared.
-async fn wait_for_list(page: &Page, release: &str, names: &[&str]) {
+/// Waits until `raftbank.banks()` lists exactly these banks of a release, and `open` as the open
+/// one. The order of the list is not compared.
+async fn wait_for_list(page: &Page, release: &str, names: &[&str], open: &str) {
     let summary = |bank: &Value, is_open: bool| {
         json!([bank["name"], bank["balances"], bank["payments"], is_open]).to_string()
     };
     let mut expected = Vec::new();
-    for (position, name) in names.iter().enumerate() {
-        expected.push(summary(&expected_bank(release, name), position == 0));
+    for name in names {
+        expected.push(summary(&expected_bank(release, name), *name == open));
     }
     expected.sort();
     page.wait_until(&format!("the banks are {expected:?}"), async || {
@@ -121,22 +143,22 @@ async fn wait_for_list(page: &Page, release: &str, names: &[&str]) {
 
 /// With its localStorage, the page would not need the journal.
 pub(crate) async fn a_released_journal_restores_a_named_bank(page: &Page) {
-    for Profile { release, names, .. } in PROFILES {
+    for Profile { release, open, .. } in PROFILES {
         open_journal(page, release).await;
-        wait_for_bank(page, release, names[0]).await;
-        wait_for_list(page, release, &names[..1]).await;
+        wait_for_bank(page, release, open).await;
+        wait_for_list(page, release, &[open], open).await;
     }
 }
 
 /// The IndexedDB of 0.4.0 also has an older copy of the open bank, which must be neither listed nor
 /// opened.
 pub(crate) async fn a_released_profile_keeps_its_banks(page: &Page) {
-    for Profile { release, names, .. } in PROFILES {
-        let commit = expected_bank(release, names[0])["commit"].take();
+    for Profile { release, names, open, .. } in PROFILES {
+        let commit = expected_bank(release, open)["commit"].take();
         open_profile(page, release).await;
         page.sidebar().shows(&format!("The chain was recovered up to block {commit}.")).await;
-        wait_for_bank(page, release, names[0]).await;
-        wait_for_list(page, release, names).await;
+        wait_for_bank(page, release, open).await;
+        wait_for_list(page, release, names, open).await;
         assert_eq!(listed(page, "name").await, json!(names));
         let list = open_list(page).await;
         for name in names {
@@ -145,7 +167,9 @@ pub(crate) async fn a_released_profile_keeps_its_banks(page: &Page) {
 
         // The open bank comes last, so that it is opened from the copy that leaving it has stored.
         let ids = listed(page, "id").await;
-        for (position, name) in names.iter().enumerate().rev() {
+        let mut banks: Vec<_> = names.iter().enumerate().rev().collect();
+        banks.sort_by_key(|(_, name)| **name == open);
+        for (position, name) in banks {
             page.run("return raftbank.openBank(arguments[0])", vec![ids[position].clone()]).await;
             wait_for_bank(page, release, name).await;
         }
@@ -155,6 +179,7 @@ pub(crate) async fn a_released_profile_keeps_its_banks(page: &Page) {
 /// The profile already has the bank that was downloaded, so the file adds it under another name.
 pub(crate) async fn a_released_bank_file_adds_a_bank(page: &Page) {
     for Profile { release, names, downloaded, .. } in PROFILES {
+        let Some(downloaded) = downloaded else { continue };
         open_profile(page, release).await;
         page.drop_file(read(&format!("{release}/downloaded.bank.json"))).await;
         wait_for_bank(page, release, downloaded).await;
@@ -176,10 +201,14 @@ pub(crate) async fn a_released_bank_file_adds_a_bank(page: &Page) {
 /// Opens the page on a release's profile and sessionStorage. A tab carries that across a reload, which
 /// may be the one into a newer release.
 async fn open_tab(page: &Page, release: &str) {
+    open_tab_from(page, release, "sessionStorage.json").await;
+}
+
+async fn open_tab_from(page: &Page, release: &str, file: &str) {
     restore_profile(page, release).await;
     let restore_tab =
         "for (const pair of Object.entries(arguments[0])) sessionStorage.setItem(...pair)";
-    page.run(restore_tab, vec![read_json(&format!("{release}/sessionStorage.json"))]).await;
+    page.run(restore_tab, vec![read_json(&format!("{release}/{file}"))]).await;
     page.go(page.address()).await;
 }
 
@@ -227,6 +256,23 @@ pub(crate) async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(pa
         let stored = page.run("return sessionStorage.getItem('raftbank-class')", vec![]).await;
         assert!(stored.is_null(), "{stored}");
     }
+}
+
+/// Unit tests of the controller check what these tabs hold. Only a browser has their keys.
+pub(crate) async fn a_tab_of_0_9_is_read_under_its_keys(page: &Page) {
+    let stored = async |script: &str| page.run(&format!("return {script}"), vec![]).await;
+    open_tab(page, WITH_WORKBOOKS).await;
+    page.region("Clients").shows("10 to Bob").await;
+    page.wait_until("the note of the crash is taken", async || {
+        stored("localStorage['raftbank-faults']").await == "{}"
+    })
+    .await;
+
+    // The tab is opened and not reloaded, so Ben's turn is over.
+    open_tab_from(page, WITH_WORKBOOKS, "tabs/challenge.json").await;
+    page.sidebar().named("Continue as Ben").click().await;
+    page.sidebar().shows("Crash S2, and get Bob paid.").await;
+    assert_eq!(stored("sessionStorage.getItem('raftbank-turn')").await, Value::Null);
 }
 
 /// The release whose samples have every stored name.

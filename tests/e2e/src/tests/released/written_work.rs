@@ -1,7 +1,7 @@
 //! Tests that the homework, lessons, scripts and logs which people wrote in a release still open.
 
 use super::profile::{PROFILES, Profile, open_profile, read_json, restore_profile};
-use super::{UNFLUSHED_STORAGE, read, restore_storage};
+use super::{UNFLUSHED_STORAGE, WITH_WORKBOOKS, read, restore_storage};
 use crate::tests::banks::expect_status;
 use crate::tests::lab::wait_for_fragment;
 use e2e::{Locator, Page};
@@ -49,12 +49,23 @@ pub(crate) async fn a_released_hand_in_link_is_marked(page: &Page) {
     expect_csv(page, "3065275c/grade.expected.csv").await;
 }
 
-/// Downloads the class's CSV, and compares it with a released one, except for the first column.
+pub(crate) async fn a_released_form_gets_the_same_csv(page: &Page) {
+    page.open_from_learn("Grade homework").await;
+    page.text_field("Links to grade").appears().await;
+    page.drop_file(read(&format!("{WITH_WORKBOOKS}/homework/class.csv"))).await;
+    page.find("table", "Class").shows("3 of 7 right").await;
+    expect_csv(page, &format!("{WITH_WORKBOOKS}/expected/class.page.csv")).await;
+}
+
+/// Downloads the class's CSV, and compares it with a released one, except for the first column and
+/// for the notes that name a row's file.
 pub(super) async fn expect_csv(page: &Page, released: &str) {
     let csv = page.download(&page.sidebar().button("Download CSV")).await.text;
     for line in read(released).lines() {
-        let (_, cells) = line.split_once(',').expect("it has several cells");
-        assert!(csv.contains(cells), "{csv} lacks {cells}");
+        let cells: Vec<_> = line.split(',').skip(1).collect();
+        for part in cells.split(|cell| cell.contains(".csv:")).map(|cells| cells.join(",")) {
+            assert!(csv.contains(&part), "{csv} lacks {part}");
+        }
     }
 }
 
