@@ -27,6 +27,7 @@ fn a_column_that_cannot_change_a_row_is_skipped() {
         "Bank|ING|ING|ING",
         "Cancelled|||",
         "Status|Completed|paid|OK",
+        "Payment_Status|done|done|done",
         "Paid?|TRUE|yes|✓",
         "Währung|EUR|€|EUR",
     ] {
@@ -35,6 +36,14 @@ fn a_column_that_cannot_change_a_row_is_skipped() {
             assert_eq!(played(&text), "Alice Bob 15; Bob Carol 20; Carol Alice 5", "{text}");
         }
     }
+    assert_eq!(
+        played("From  To  Amount  Status  Memo\nAlice  Bob  15  paid  rent"),
+        "Alice Bob 15"
+    );
+    assert_eq!(
+        read("Date,From,To,Amount\n# 2026-01-05,Alice,Bob,15"),
+        Err(PaymentFileError::Empty)
+    );
     let unused_rows = "No,From,To,Amount,Done\n1,Alice,Bob,15,TRUE\n2,,,,FALSE\n,,,,FALSE";
     assert_eq!(played(unused_rows), "Alice Bob 15");
 }
@@ -48,6 +57,9 @@ fn any_other_column_is_refused_by_its_name() {
         ("Payment status|Pending|Pending|Pending", 2),
         ("Paid?|TRUE|FALSE|TRUE", 3),
         ("Paid|||", 2),
+        ("Status|paid|paid?|paid", 3),
+        ("Status|✗ paid|paid|paid", 2),
+        ("Refund status|completed|completed|completed", 2),
         ("Cancelled|TRUE|TRUE|TRUE", 2),
         ("Received|no|no|no", 2),
         ("Type|Payment|Request|Payment", 3),

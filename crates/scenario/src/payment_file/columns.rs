@@ -24,16 +24,19 @@ const DATES: &str = "date, day, week, month, time, timestamp, datetime, when, cr
 const PAID: &str = "paid, done, completed, settled, cleared, sent, bezahlt, erledigt, payé, pagado";
 
 /// The words in the heading of a status.
-const STATUSES: &str = "status, state, result, outcome, stage, progress, type, kind, zustand, typ, art, \
+const STATUSES: &str = "status, state, result, outcome, stage, progress, type, kind, zahlungsstatus, zustand, typ, art, \
     statut, état, estado, estatus, tipo, stato, stan, stav, durum, статус, 状态";
+
+/// The other words that such a heading may have, as in `Payment status`.
+const SUBJECTS: &str = "payment, transfer, transaction";
 
 /// The statuses of a payment that was made, besides those in [`PAID`].
 const DONE: &str = "complete, success, successful, succeeded, ok, posted, booked, confirmed, \
     committed, payment, transfer, gebucht, ausgeführt, abgeschlossen, effectué, completado, 成功, 已完成";
 
 /// The values of a checkbox. They mean nothing without their heading, which may be `Cancelled`.
-const TICKED: [&str; 11] = ["true", "yes", "y", "x", "✓", "✔", "✅", "wahr", "ja", "oui", "sí"];
-const UNTICKED: [&str; 7] = ["false", "no", "n", "falsch", "nein", "faux", "falso"];
+const TICKED: &str = "true, yes, y, x, ✓, ✔, ✅, wahr, ja, oui, sí";
+const UNTICKED: &str = "false, no, n, falsch, nein, faux, falso";
 
 /// A column besides those of the payer, the receiver and the amount.
 pub(super) struct Further<'a> {
@@ -57,35 +60,41 @@ impl Further<'_> {
     pub(super) fn content(&self) -> Content {
         let Self { heading, cells } = self;
         let all = |test: &dyn Fn(&str) -> bool| cells.iter().all(|cell| test(cell));
-        let is_tick = |cell: &str| TICKED.contains(&&*cell.to_lowercase());
+        // A mark can turn a word round, as in `paid?`, so a cell must be the word alone.
         let is_done = |cell: &str| {
-            is_listed(DONE, cell)
-                || is_listed(PAID, cell)
-                || is_tick(cell) && is_listed(PAID, heading)
+            is_one_of(DONE, cell)
+                || is_one_of(PAID, cell)
+                || is_one_of(TICKED, cell) && is_listed(PAID, heading)
         };
+        let words = || heading.split([' ', '_']);
+        // `Refund status` may be a status too, but `completed` there is no payment.
         let is_status = is_listed(PAID, heading)
+            || words().all(|word| is_listed(STATUSES, word) || is_listed(SUBJECTS, word));
+        let may_be_status = is_status
             || heading.ends_with('?')
-            || heading.split([' ', '_']).any(|word| is_listed(STATUSES, word))
             || heading.to_lowercase().contains("status")
-            || cells.first().is_some_and(|cell| is_tick(cell) || is_unticked(cell));
+            || words().any(|word| is_listed(STATUSES, word))
+            || cells.first().is_some_and(|cell| is_one_of(TICKED, cell) || is_unticked(cell));
         let is_constant = all(&|cell| cell == cells[0]) && (cells.len() > 1 || all(&str::is_empty));
 
         if is_memo(heading) || is_listed(NUMBERS, heading) || *heading == "#" {
             Content::Harmless
-        } else if is_listed(DATES, heading) || !is_status && all(&dates::is_date) {
+        } else if is_listed(DATES, heading) || !may_be_status && all(&dates::is_date) {
             Content::Dates
         } else if is_listed("currency", heading)
             || all(&|cell| Currencies::of(cell).is_some() && !cell.is_empty())
         {
             Content::Currencies
-        } else if !is_status && (is_constant || self.is_running_number()) {
+        } else if !may_be_status && (is_constant || self.is_running_number()) {
+            Content::Harmless
+        } else if is_status && all(&is_done) {
             Content::Harmless
         } else {
-            // A cell with a word shows the reason better than an empty one.
-            let unknown = (0..cells.len()).filter(|row| !is_done(cells[*row]));
-            unknown
-                .min_by_key(|row| cells[*row].is_empty())
-                .map_or(Content::Harmless, Content::Unknown)
+            // A word shows the reason better than an empty cell, and that better than `paid`.
+            let rows = 0..cells.len();
+            Content::Unknown(
+                rows.min_by_key(|row| (is_done(cells[*row]), cells[*row].is_empty())).unwrap_or(0),
+            )
         }
     }
 
@@ -107,5 +116,10 @@ pub(super) fn is_memo(heading: &str) -> bool {
 }
 
 pub(super) fn is_unticked(cell: &str) -> bool {
-    UNTICKED.contains(&&*cell.to_lowercase())
+    is_one_of(UNTICKED, cell)
+}
+
+fn is_one_of(list: &str, cell: &str) -> bool {
+    let cell = cell.to_lowercase();
+    list.split(", ").any(|word| word == cell)
 }

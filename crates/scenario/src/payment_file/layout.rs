@@ -73,7 +73,7 @@ fn header_of_pandas<'a>(lines: &'a [Line<'a>]) -> Option<Row<'a>> {
 }
 
 /// Decides what each `#` is. In a list of three columns it may begin a comment. In a wider table it
-/// is text, also at the start of a row, if that is a memo or all rows begin so.
+/// is text, also at the start of a row, if that is a memo, or all rows begin as `#1001` does.
 pub(super) fn settle_hashes(lines: &mut [Line]) {
     let Some(header) = find_header(lines).filter(|header| header.cells.len() > COLUMNS.len())
     else {
@@ -88,8 +88,9 @@ pub(super) fn settle_hashes(lines: &mut [Line]) {
         rows.first().and_then(|row| layout.payment(row)).is_some()
     };
     let below = || start..lines.len();
+    let is_numbered = |line: &Line| line.has_hash && !line.text().starts_with("# ");
     let is_text = !positions.contains(&0)
-        && (has_memo || !below().any(|position| !lines[position].has_hash && is_row(&position)));
+        && (has_memo || below().filter(is_row).all(|position| is_numbered(&lines[position])));
     let hashed = below().filter(|position| is_text && lines[*position].has_hash);
     for position in Vec::from_iter(hashed.filter(is_row)) {
         lines[position].has_hash = false;
@@ -158,7 +159,10 @@ impl<'a> Layout<'a> {
 
     /// Returns the parts of a row such as `Alice pays Bob 10`. In a wider table, that is a memo.
     pub(super) fn sentence<'r>(&self, row: &'r Row) -> Option<Result<Cells<'r>, Problem>> {
-        let is_wide = |header: &Row| header.is_delimited() && header.cells.len() > COLUMNS.len();
+        // The arrow in `from -> to: amount` heads no column.
+        let is_wide = |header: &Row| {
+            header.cells.iter().filter(|cell| !sentence::is_verb(cell)).count() > COLUMNS.len()
+        };
         let may_be_one = row.lines.len() == 1 && !self.header.as_ref().is_some_and(is_wide);
         may_be_one.then(|| sentence::cells(row.line().text()))?
     }

@@ -46,11 +46,16 @@ pub(super) fn check_title(row: &Row, layout: &Layout, names: &Accounts) -> Resul
         || names.knows(row.filled()[0])
         || parts.any(|part| part.len() > 1 && names.knows(part));
     let has_digit = line.content.contains(char::is_numeric);
+    let is_written_out = match layout.sentence(row) {
+        Some(cells) => has_digit || cells.is_ok_and(|[_, to, _]| is_capitalised(to)),
+        // As in `Dan gives Eve 12`.
+        None => <[&str; 4]>::try_from(&words[..]).is_ok_and(|[from, verb, to, number]| {
+            is_sentence(from, verb) && is_capitalised(to) && is_number(number) && !is_year(number)
+        }),
+    };
     let may_be_payment = (has_name && has_digit)
         || begins_with(2)
-        || layout.sentence(row).is_some_and(|cells| has_digit || cells.is_ok_and(|[_, to, _]| is_capitalised(to)))
-        // As in `Dan gives Eve 12`.
-        || matches!(words[..], [from, verb, to, number] if is_sentence(from, verb) && is_capitalised(to) && is_number(number) && !is_year(number))
+        || is_written_out
         || words.iter().all(|word| is_number(word))
         || (layout.typed_payment(row).is_some() && is_typed);
     if may_be_payment && !line.has_hash {

@@ -46,3 +46,7 @@ pub(super) fn cells(line: &str) -> Option<Result<Cells<'_>>> {
 pub(super) fn is_capitalised(word: &str) -> bool {
     word.starts_with(char::is_uppercase)
 }
+
+pub(super) fn is_verb(word: &str) -> bool {
+    VERBS.contains(&word)
+}

@@ -9,7 +9,7 @@ use super::error::{PaymentFileError, Problem, Result};
 use super::header::{self, COLUMNS, Column};
 use super::layout::{Cells, Layout, header_positions, settle_hashes};
 use super::other_lines as other;
-use super::{Reading, amount};
+use super::{Reading, amount, sentence};
 use raftbank_bank::bank::history::{MAX_LINES, Payment};
 use raftbank_bank::base::quote;
 use raftbank_text::{list, plural};
@@ -192,15 +192,11 @@ impl<'a> Body<'a> {
         let layout = self.layout;
         let Some(header) = &layout.header else { return Ok(Vec::new()) };
         let (positions, width) = layout.columns();
-        let rows = self
-            .payments
-            .iter()
-            .map(|(row, ..)| *row)
-            .filter(|row| width > COLUMNS.len() && layout.sentence(row).is_none());
+        let rows = self.payments.iter().map(|(row, ..)| *row).filter(|_| width > COLUMNS.len());
         let rows: Vec<_> = rows.map(|row| (row.line(), layout.aligned(row))).collect();
         let mut dated = Vec::new();
         for (position, heading) in layout.aligned(header).into_iter().enumerate() {
-            if positions.contains(&position) || rows.is_empty() {
+            if positions.contains(&position) || sentence::is_verb(heading) || rows.is_empty() {
                 continue;
             }
             let cells =
