@@ -21,6 +21,10 @@ use std::collections::BTreeSet;
 /// The words with which etcd and raft-rs, HashiCorp's Raft, and KRaft announce a win.
 const WIN_WORDINGS: [&str; 3] = ["became leader", "leader state", "Leader(localId"];
 
+/// The most unread lines that are searched for a campaign's win, which comes within an election
+/// timeout. Without a bound, each of many Raft groups could search a whole file.
+const CAMPAIGN_LINES_MAX: usize = 1000;
+
 /// Returns the first gap in a log that is otherwise complete, as a clause.
 pub(super) fn find(log: &Log, records: &Records) -> Option<String> {
     let at = |line: u32, what: &str| format!("{} {what}", log.place(line));
@@ -193,7 +197,7 @@ impl Campaign {
                 || log.line(line.number).is_some_and(resembles_win)
         };
         let lines = within(unread, start, end);
-        lines.iter().find(may_be_win).map(|line| line.number)
+        lines.iter().take(CAMPAIGN_LINES_MAX).find(may_be_win).map(|line| line.number)
     }
 }
 

@@ -26,9 +26,10 @@ struct Stream {
     waiting: Vec<usize>,
 }
 
-/// Drops the free text that names no server, unless its file or prefix does: there are several, and
-/// no two servers print to this one. A pattern's line is kept there, as a guess. A whole cluster may
-/// have printed such lines, and two leaders would then pass for one.
+/// Drops free text that names no server, and marks such a line of a pattern as a guess. A whole
+/// cluster may have printed those lines, and two leaders would then pass for one.
+///
+/// A prefix names its server, and so does one of several files, unless two servers print to it.
 pub(super) fn doubt_nameless(records: &mut Records, log: &mut Log) {
     let is_nameless = |origin: &Origin, context: &Context| {
         !origin.has_speaker && matches!(context.format, Format::Prose | Format::Pattern)

@@ -162,13 +162,14 @@ fn keep_comparable_values(lines: &mut Lines) {
 fn find_leaders(lines: &mut Lines) {
     use Content::Append;
 
-    // A line that only resembles a win adds nothing to a certain one, or without a term.
     let wins = |lines: &Lines, takes_guesses: bool| -> BTreeSet<(u32, Server)> {
         let wins = lines
             .iter()
             .filter(|(event, context)| is_victory(event) && (takes_guesses || !context.is_guess));
         wins.map(|(event, _)| (event.kind.term(), event.server)).collect()
     };
+
+    // A guessed win adds nothing to a certain one of its server and term, or if it lacks its term.
     let certain = wins(lines, false);
     for (event, context) in
         prose(lines).filter(|(event, context)| is_victory(event) && context.is_guess)
