@@ -75,6 +75,9 @@ fn header_of_pandas<'a>(lines: &'a [Line<'a>]) -> Option<Row<'a>> {
 /// Decides what each `#` is. In a list of three columns it may begin a comment. In a wider table it
 /// is text, also at the start of a row, if that is a memo, or all rows begin as `#1001` does.
 pub(super) fn settle_hashes(lines: &mut [Line]) {
+    if !lines.iter().any(|line| line.content.contains('#')) {
+        return;
+    }
     let Some(header) = find_header(lines).filter(|header| header.cells.len() > COLUMNS.len())
     else {
         return lines.iter_mut().for_each(Line::remove_comment);
