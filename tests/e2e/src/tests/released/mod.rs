@@ -247,6 +247,11 @@ pub(crate) async fn a_table_in_windows_1252_is_played(page: &Page) {
     page.sidebar().shows("José is Alice and Zoë is Bob").await;
     wait_for_alice_balance(page, 90).await;
     assert!(has_decoder().await);
+
+    // An error may be due to the guess, so the page names it.
+    page.drop_file(b"From,To,Amount,Status\r\nZo\xeb,Jos\xe9,10,Bounced\r\n").await;
+    page.sidebar().shows("has 'Bounced' here").await;
+    page.sidebar().shows("read as windows-1252").await;
 }
 
 pub(crate) async fn released_files_of_payments_end_with_their_balances(page: &Page) {
