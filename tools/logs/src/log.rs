@@ -290,8 +290,8 @@ impl Log {
         &self.tests
     }
 
-    /// Returns the lines that were not understood, grouped by their text without numbers, most
-    /// frequent first.
+    /// Returns the lines that need a pattern, grouped by their text without numbers: the wins in free
+    /// text, and then the lines that were not understood, most frequent first.
     pub fn unread_shapes(&self) -> &[Shape] {
         &self.shapes
     }

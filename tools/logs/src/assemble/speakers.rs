@@ -62,7 +62,10 @@ pub(super) fn doubt_nameless(records: &mut Records, log: &mut Log) {
         context.is_guess = true;
         if context.format == Format::Prose {
             let line = events[position].line;
-            unread.add_shape(line, &log.message_at(line, context));
+            // Wins and notes have their shapes already.
+            if !matches!(events[position].kind, EventKind::Lead { .. } | EventKind::Note) {
+                unread.add_shape(line, &log.message_at(line, context));
+            }
             dropped.push(line);
             kept[position] = false;
         }

@@ -338,11 +338,15 @@ impl Records {
             return self.fault(number, "its log index is too large".to_owned());
         }
 
-        // Free text that gave only notes was not understood, so offer it for a pattern.
-        if format == Format::Prose
-            && self.output.events.iter().all(|(kind, _)| *kind == EventKind::Note)
-        {
-            self.unread.add(number, line);
+        // Free text that gave only notes was not understood, and its wins give no verdict. So offer
+        // both for a pattern.
+        if format == Format::Prose {
+            let mut kinds = self.output.events.iter().map(|(kind, _)| *kind);
+            if kinds.clone().all(|kind| kind == EventKind::Note) {
+                self.unread.add(number, line);
+            } else if kinds.any(|kind| matches!(kind, EventKind::Lead { .. })) {
+                self.unread.add_win(number, line);
+            }
         }
         let stream = self.stream(envelope.source);
         let Output { group, speaker, time, is_guess, .. } = self.output;

@@ -1,5 +1,5 @@
-//! Groups and counts the lines that no format understood, so that the user can write patterns for
-//! them.
+//! Groups and counts the lines that no format understood, and the wins in free text, so that the user
+//! can write patterns for them.
 
 use super::line::Line;
 use crate::format;
@@ -72,6 +72,8 @@ pub(crate) struct Unread {
 struct Sample {
     text: String,
     is_cut: bool,
+    /// Whether it was read as a win. Wins are rare, but their pattern is the one that gives a verdict.
+    is_win: bool,
     count: usize,
     line: u32,
 }
@@ -91,7 +93,15 @@ impl Unread {
         }
     }
 
+    pub(crate) fn add_win(&mut self, number: u32, line: &Line) {
+        self.count(number, &line.message, true);
+    }
+
     pub(crate) fn add_shape(&mut self, line: u32, message: &str) {
+        self.count(line, message, false);
+    }
+
+    fn count(&mut self, line: u32, message: &str, is_win: bool) {
         let message = without_header(message.trim_ascii());
         let text = &message[..message.floor_char_boundary(SAMPLE_BYTES)];
 
@@ -128,23 +138,24 @@ impl Unread {
         if self.shapes.len() == SHAPES_COUNTED {
             self.drop_rare_shapes();
         }
-        self.shapes.insert(hash, Sample { text: text[..end].to_owned(), is_cut, count: 1, line });
+        self.shapes
+            .insert(hash, Sample { text: text[..end].to_owned(), is_cut, is_win, count: 1, line });
     }
 
     /// Keeps the more frequent half of the shapes. Among equally frequent ones, the newer stay.
     fn drop_rare_shapes(&mut self) {
-        let rank = |sample: &Sample| (sample.count, sample.line);
+        let rank = |sample: &Sample| (sample.is_win, sample.count, sample.line);
         let mut ranks: Vec<_> = self.shapes.values().map(rank).collect();
         let median = *ranks.select_nth_unstable(SHAPES_COUNTED / 2).1;
         self.shapes.retain(|_, sample| rank(sample) > median);
     }
 
-    /// Returns the unknown keywords and the shapes, most frequent first.
+    /// Returns the unknown keywords and the shapes, most frequent first, but wins before all others.
     pub(crate) fn finish(&mut self) -> (UnknownWords, Vec<Shape>) {
         let mut words: Vec<_> = std::mem::take(&mut self.words).into_iter().collect();
         words.sort_by_key(|(_, count)| Reverse(*count));
         let mut samples: Vec<_> = std::mem::take(&mut self.shapes).into_values().collect();
-        samples.sort_by_key(|sample| (Reverse(sample.count), sample.line));
+        samples.sort_by_key(|sample| (!sample.is_win, Reverse(sample.count), sample.line));
         let shape = |sample: &Sample| Shape {
             template: sample.template(),
             count: sample.count,

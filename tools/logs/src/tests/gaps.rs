@@ -154,6 +154,8 @@ fn a_pattern_gives_free_text_a_verdict() {
     let log = "S1 T1 starts election\nS2 T1 starts election\nhello\nS1 T1 Candidate → Leader\n";
     let pattern = ["LEAD={server} T{term} Candidate → Leader"];
     assert_eq!(analyze(log).doubt, Some(Doubt::FreeText));
+    let offered = format!("LEAD={}", analyze(log).report.log.unread_shapes()[0].template);
+    assert_eq!(of_files(&[&offered], &[("a", log.as_bytes())]).outcome, Outcome::Holds);
     assert_eq!(of_files(&pattern, &[("a", log.as_bytes())]).outcome, Outcome::Holds);
 
     // One byte makes the decoder take a code page, in which the arrow is none.

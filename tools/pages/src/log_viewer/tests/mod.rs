@@ -142,6 +142,14 @@ fn a_failed_test_is_reported_even_if_no_invariant_can_be_checked() {
 }
 
 #[test]
+fn free_text_holds_no_invariant_and_is_told_how_to_get_a_verdict() {
+    let log = open("S1 T1 starts election\nS0 T1 votes for S1\nS1 T1 became leader\n");
+    assert_eq!((log.sidebar.checked.len(), &*log.sidebar.headline), (0, "S1 leads term 1."));
+    assert!(log.sidebar.doubt.as_ref().is_some_and(|doubt| doubt.contains("give a pattern")));
+    assert_eq!(log.log().unread_shapes()[0].line, 3);
+}
+
+#[test]
 fn the_failing_run_opens_first_and_the_others_are_listed() {
     let mut log = open(
         "Test (3A): calm ...\n1 LEAD S1 term=1\n2 FOLLOW S5 term=1\n  ... Passed\n\

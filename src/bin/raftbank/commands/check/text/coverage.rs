@@ -94,7 +94,7 @@ fn unread(analysis: &Analysis) -> String {
     // Unread lines are shown only if an invariant lacks evidence.
     let is_enough = analysis.report.verdicts.iter().all(|verdict| verdict.is_checked());
     if !is_enough && !log.unread_shapes().is_empty() {
-        text += "Lines that were not understood; --line \"KIND=PATTERN\" gives one a meaning:\n";
+        text += "Lines that were not understood for certain; --line \"KIND=PATTERN\" gives one a meaning:\n";
         for shape in log.unread_shapes().iter().take(ITEMS_SHOWN) {
             text += &format!("  {:>7}  {}\n", format!("{}×", shape.count), shape.template);
         }
