@@ -85,9 +85,9 @@ impl Further<'_> {
             || all(&|cell| Currencies::of(cell).is_some() && !cell.is_empty())
         {
             Content::Currencies
-        } else if !may_be_status && (is_constant || self.is_running_number()) {
-            Content::Harmless
-        } else if is_status && all(&is_done) {
+        } else if !may_be_status && (is_constant || self.is_running_number())
+            || is_status && all(&is_done)
+        {
             Content::Harmless
         } else {
             // A word shows the reason better than an empty cell, and that better than `paid`.
