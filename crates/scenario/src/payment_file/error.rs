@@ -100,7 +100,7 @@ pub enum Problem {
     )]
     SplitAmount,
     #[error(
-        "the column {column} {} here, and may change what a row means. Remove the rows that are no \
+        "the column {column} {} here, and may change what a row means. Remove any rows that are not \
          payments, and then delete the column or call it 'note'",
         if cell.is_empty() { "is empty".to_owned() } else { format!("has '{cell}'") }
     )]

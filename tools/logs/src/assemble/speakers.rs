@@ -74,8 +74,8 @@ pub(super) fn doubt_nameless(records: &mut Records, log: &mut Log) {
     log.notices.extend(dropped.first().map(|first| {
         let lines = count(dropped.len(), "line");
         format!(
-            "No server's name was recognised in {lines} about Raft, from {} on. A pattern with \
-             {{server}} says where the name is.",
+            "No server's name was recognised in {lines} about Raft, from {} on. Give a pattern with \
+             {{server}} to show where the name is.",
             log.place(*first)
         )
     }));
