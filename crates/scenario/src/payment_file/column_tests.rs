@@ -100,6 +100,9 @@ fn dates_that_run_backwards_are_refused_if_the_order_matters() {
         ["Feb 2, 2026", "Jan 28, 2026"],
         ["Wed, 7 Jan", "Mon, 5 Jan"],
         ["46120", "46100"],
+        ["7 Jan 09:00", "5 Jan 14:00"],
+        ["7 Jan 9am", "5 Jan 11am"],
+        ["11:05:10", "10:06:30"],
         ["2 Jan 2027", "28 Dec 2026"],
         ["3/28/2026 1:05 PM", "3/28/2026 11:40 AM"],
         ["2026-03-20;14:00", "2026-03-20;9:30"],
@@ -109,7 +112,12 @@ fn dates_that_run_backwards_are_refused_if_the_order_matters() {
         assert_eq!(scenario([earlier, later], 100), None, "{later}");
     }
     assert_eq!(scenario(["2026-03-20", ""], 100), None);
-    for unclear in [["01/02/2026", "02/01/2026"], ["gestern", "vorgestern"], ["2 Jan", "28 Dec"]] {
+    for unclear in [
+        ["01/02/2026", "02/01/2026"],
+        ["gestern", "vorgestern"],
+        ["Tue 09:00", "Mon 14:00"],
+        ["2 Jan", "28 Dec"],
+    ] {
         assert_eq!(scenario(unclear, 100), error(), "{unclear:?}");
     }
 }

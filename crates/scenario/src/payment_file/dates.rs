@@ -64,7 +64,11 @@ pub(super) struct DateOrder {
 /// Returns the orders of these columns, each of which has a name and its cells.
 pub(super) fn other_orders(mut columns: Vec<(String, Vec<&str>)>) -> Vec<DateOrder> {
     // A column of times belongs to the dates. Without any, its times are of one day.
-    let is_time = |cell: &&str| cell.contains(':') && !is_date(cell);
+    let is_time = |cell: &&str| {
+        cell.contains(':')
+            && cell.starts_with(char::is_numeric)
+            && Written::of(cell).is_some_and(|time| time.numbers[..3] == [0; 3])
+    };
     let times = columns.extract_if(.., |(_, cells)| cells.iter().all(is_time)).next();
     if let Some((column, times)) = times.as_ref().filter(|_| columns.is_empty()) {
         columns.push((column.clone(), vec!["2000-01-01"; times.len()]));
@@ -130,6 +134,11 @@ impl Written {
             let part;
             (part, rest) =
                 rest[start..].split_at(rest[start..].find(has_ended).unwrap_or(rest.len() - start));
+            // The hour in `5 Jan 14:00` is no year, and that of `10:05:30` no day.
+            if is_number && [":", "am", "pm"].iter().any(|mark| rest.trim_start().starts_with(mark))
+            {
+                date.count = date.count.max(3);
+            }
             let is_named = |name: &&str| name.starts_with(part) && part.len() > 2;
             let number = match part {
                 _ if is_number => part.parse().ok()?,
