@@ -86,12 +86,10 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
             "The log reader checks less than the tester, and proved nothing further.\n".to_owned()
         }
         None => "No violation was found in the lines that were recognised.\n".to_owned(),
-        Some(doubt) => {
-            let advice = if *doubt == Doubt::FreeText { HOW_TO_GET_A_VERDICT } else { "" };
-            format!("Cannot tell whether it was safe: {doubt}.\n{advice}")
-        }
+        Some(doubt) => format!("Cannot tell whether it was safe: {doubt}.\n"),
     };
-    paragraphs.push(format!("{safety}{coverage}"));
+    let advice = if analysis.doubt == Some(Doubt::FreeText) { HOW_TO_GET_A_VERDICT } else { "" };
+    paragraphs.push(format!("{safety}{advice}{coverage}"));
     paragraphs.retain(|paragraph| !paragraph.is_empty());
     paragraphs.join("\n")
 }
