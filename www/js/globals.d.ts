@@ -71,6 +71,13 @@ interface Window {
   };
   /** Takes a path such as `/` or `/course/`. */
   raftbankWorkPlace(folder: string): WorkPlace;
+  /** `root` is the place of the host's root, unless that is the page's own. `current` reads the page's own work. */
+  raftbankWorkAdoption: {
+    /** Returns the versions that a folder begins with, and none on later visits. */
+    adopt(root: WorkPlace | undefined, current: (key: string) => WorkVersion | undefined): Promise<WorkVersion[]>;
+    /** Deletes the old texts whose copies the folder has deleted, so that no new folder brings them back. */
+    deleteOriginals(root: WorkPlace, current: (key: string) => WorkVersion | undefined): Promise<void>;
+  };
   /** `get` and `set` throw if the browser refuses. */
   raftbankWork: {
     /** Brings back what localStorage has lost. It never rejects. */

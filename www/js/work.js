@@ -7,12 +7,11 @@
 // a version too, so a missing key has been lost, or did not fit.
 //
 // Each folder of a host has its own work, because two courses must not share their first answers. Releases up
-// to 0.8.0 kept all of it in the place that is now the root's, so a folder begins with a copy of that.
+// to 0.8.0 had one place for all: see work_adoption.js.
 window.raftbankWork = (() => {
-  /** The key whose text says that a folder has adopted the root's work. */
-  const ADOPTED = "raftbank-work/adopted";
   const { inTime } = window.raftbankIndexedDb;
   const { parse, next, continues, merge } = window.raftbankWorkVersions;
+  const { adopt, deleteOriginals } = window.raftbankWorkAdoption;
   const folder = new URL(".", location.href).pathname;
   const place = window.raftbankWorkPlace(folder);
   const root = folder === "/" ? undefined : window.raftbankWorkPlace("/");
@@ -108,33 +107,6 @@ window.raftbankWork = (() => {
     );
   }
 
-  /**
-   * Learns the work at the host's root, once. Its localStorage counts even if IndexedDB fails, and the next
-   * visit then tries again.
-   * @param {WorkPlace} root
-   */
-  async function adopt(root) {
-    if (current(ADOPTED)) return;
-    root.localKeys().flatMap((key) => root.readLocal(key) ?? []).forEach(learn);
-    (await inTime(root.openCopies("readonly").then(root.readCopies))).map(parse).forEach(learn);
-    learn(next(ADOPTED, "yes"));
-  }
-
-  /**
-   * Deletes the root's texts that this folder has adopted and then deleted, unless they have changed there.
-   * @param {WorkPlace} root
-   */
-  async function deleteAdopted(root) {
-    /** @type {(stored: WorkVersion[]) => WorkVersion[]} */
-    const deletionsOf = (stored) => stored.flatMap((old) => {
-      const own = known.get(old.key);
-      return own?.text === "" && continues(own, old) ? [own] : [];
-    });
-    const local = root.localKeys().flatMap((key) => root.readLocal(key) ?? []);
-    for (const deletion of deletionsOf(local)) if (!root.writeLocal(deletion)) root.removeLocal(deletion.key);
-    await inTime(root.updateCopies(await inTime(root.openCopies("readwrite")), (stored) => deletionsOf(stored.map(parse))));
-  }
-
   // The copies are read while the engine is still loading.
   const early = inTime(place.openCopies("readonly").then(place.readCopies));
   early.catch(() => {});
@@ -152,7 +124,7 @@ window.raftbankWork = (() => {
 
     async recover() {
       try {
-        if (root) await early.then(reconcile).finally(() => adopt(root).catch(() => {}));
+        await early.then(reconcile).finally(async () => (await adopt(root, current)).forEach(learn));
         const uncopied = reconcile(await early);
         canCopy = true;
         if (isReadOnly()) return;
@@ -180,7 +152,7 @@ window.raftbankWork = (() => {
 
     async reportDeletion(isAccepted) {
       deletionAlert?.remove();
-      const isGoneFromRoot = async () => !root || deleteAdopted(root).then(() => true, () => false);
+      const isGoneFromRoot = async () => !root || deleteOriginals(root, current).then(() => true, () => false);
       if (isAccepted && (await synchronise()) && (await isGoneFromRoot())) return;
       if (isReadOnly()) {
         deletionAlert = window.raftbankStorageAlert(

@@ -305,7 +305,6 @@ pub(crate) const TESTS: &[Test] = tests![
     written_work::written_work_survives_a_cleared_local_storage,
     written_work::a_visit_without_the_copy_replaces_nothing,
     written_work::two_courses_on_one_host_keep_their_own_answers,
-    written_work::a_folder_adopts_the_roots_work_once_and_deletes_it_there_too,
     written_work::a_script_is_saved_before_its_edit_is_drawn,
     written_work::logs_are_saved_before_their_edit_is_drawn,
     written_work::answers_that_a_newer_version_owns_are_not_called_deleted,

@@ -137,61 +137,27 @@ pub(crate) async fn a_deletion_that_misses_the_copy_says_so_and_is_completed_lat
     wait_until_stored(page, OWN_WORDS, false).await;
 }
 
+/// The second course opens after the first has an answer, at the root, where old work is adopted from.
 pub(crate) async fn two_courses_on_one_host_keep_their_own_answers(page: &Page) {
-    let host = host_with_two_courses();
+    let host = copy_built_page();
+    copy(&crate::built_page(), &host.path().join("two"));
     let server = e2e::serve(host.path());
-    let courses = [("one", WRONG), ("two", RIGHT)];
-    for (folder, answer) in courses {
-        answer_terms(page, &format!("{}{folder}/", server.address()), answer).await;
+    let (root, two) = (server.address(), format!("{}two/", server.address()));
+    for (course, answer) in [(root, WRONG), (two.as_str(), RIGHT)] {
+        answer_terms(page, course, answer).await;
         page.run(WAIT_FOR_COPY, vec![]).await;
     }
     page.run("localStorage.clear()", vec![]).await;
-    for (folder, answer) in courses {
-        page.go_afresh(&format!("{}{folder}/#lesson=terms&step=3", server.address())).await;
+    for (course, answer) in [(two.as_str(), RIGHT), (root, WRONG)] {
+        page.go_afresh(&format!("{course}#lesson=terms&step=3")).await;
         page.sidebar().named(CONTINUE).click().await;
         page.sidebar().shows(&format!("Your first answer counts: “{answer}”")).await;
+        open_hand_in(page).await;
+        page.button("Delete these answers").click().await;
+        page.button("Delete them").click().await;
+        page.sidebar().shows("There is nothing to hand in").await;
+        page.run(WAIT_FOR_COPY, vec![]).await;
     }
-}
-
-/// Releases up to 0.8.0 kept every folder's work where the root keeps its own.
-pub(crate) async fn a_folder_adopts_the_roots_work_once_and_deletes_it_there_too(page: &Page) {
-    let host = host_with_two_courses();
-    let server = e2e::serve(host.path());
-    let (root, course) = (server.address(), format!("{}one/", server.address()));
-    answer_terms(page, root, WRONG).await;
-    write_lesson(page, OWN_WORDS).await;
-    page.run(WAIT_FOR_COPY, vec![]).await;
-
-    // The first visit has only the copy in IndexedDB to adopt, and the second adopts nothing.
-    page.go(&format!("{root}licences.html")).await;
-    page.run("localStorage.clear()", vec![]).await;
-    page.go(&course).await;
-    page.region("Cluster").appears().await;
-    page.run(WAIT_FOR_COPY, vec![]).await;
-    page.go(root).await;
-    write_lesson(page, "other words").await;
-    page.go(&course).await;
-    open_editor(page).await;
-    assert!(page.text_field("Text of the lesson").value().await.contains(OWN_WORDS));
-
-    page.go_afresh(&course).await;
-    open_hand_in(page).await;
-    page.sidebar().named(CONTINUE).click().await;
-    page.sidebar().shows("It holds 1 lesson").await;
-    wait_until_stored(page, AN_ANSWER, true).await;
-    page.button("Delete these answers").click().await;
-    page.button("Delete them").click().await;
-    wait_until_stored(page, AN_ANSWER, false).await;
-    wait_until_stored(page, "other words", true).await;
-}
-
-/// Returns a folder with the page at its root, in `one` and in `two`.
-fn host_with_two_courses() -> tempfile::TempDir {
-    let host = copy_built_page();
-    for folder in ["one", "two"] {
-        copy(&crate::built_page(), &host.path().join(folder));
-    }
-    host
 }
 
 async fn wait_until_stored(page: &Page, words: &str, is_stored: bool) {

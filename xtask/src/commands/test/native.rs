@@ -36,7 +36,7 @@ pub(super) fn tests(context: &mut Context) -> Result<()> {
 }
 
 pub(super) fn merging(context: &mut Context) -> Result<()> {
-    run(context.build_env.command("node").args(["--test", "tests/scripts/work_versions.test.mjs"]))
+    run(context.build_env.command("node").args(["--test", "tests/scripts/*.test.mjs"]))
 }
 
 /// Runs the ignored tests, which are slow or need other programs.

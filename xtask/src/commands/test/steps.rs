@@ -84,7 +84,7 @@ pub(crate) const STEPS: &[Step] = &[
     Step::new(All, "slow", "the native tests that are slow, or need other programs", native::slow_tests).with(&[Languages, Need::Curl]),
     Step::new(All, "enumerations", "the native tests that enumerate their cases try every one", native::enumerations),
     Step::new(All, "tester-nodes", "`raftbank test` runs nodes in JavaScript, Python and Go", native::tester_with_nodes).with(&[Node, Languages]),
-    Step::new(All, "merging", "the page's script that merges written work loses no line", native::merging).with(&[Node]),
+    Step::new(All, "merging", "the page's scripts that merge and adopt written work lose none", native::merging).with(&[Node]),
     Step::new(All, "deep", "a short deep search, from fixed seeds", native::deep),
     Step::new(All, "doctests", "the examples in the documentation", native::doctests),
     #[cfg(unix)]
