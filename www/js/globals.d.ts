@@ -98,12 +98,12 @@ interface Window {
     load(): Promise<object | null>;
   };
   raftbankOwnLog: {
-    /** The files of `--open`, or else those that were kept. It rejects with a sentence. */
+    /** The files that were kept, or else those of `--open` or of an earlier release. It rejects with a sentence. */
     first(): Promise<OwnLogs | undefined>;
     /** Whether any of the files came from `--open`. */
     areFetched(files: File[]): boolean;
-    /** Keeps the files for `first`: in memory if they `areFetched`, and otherwise in IndexedDB. */
-    write(files: File[], wording: string): Promise<void>;
+    /** Keeps the files for `first`, in memory. */
+    keep(files: File[], wording: string): void;
     /** Starts a worker, and returns what ends it. `hear` gets progress, then a reply's parts or a sentence. */
     analyze(module: WebAssembly.Module, files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
   };

@@ -1,23 +1,23 @@
 // The files of somebody's own Raft: keeps them, has them read, and takes them over from the command
 // line. See tools/pages/src/log_viewer.
 //
-// The logs of `--open` stay in memory. The program takes a new port each time, and so a new storage,
-// where no later visit could delete a copy. Only their token is stored, to fetch them after a reload.
+// Logs are other people's data, so they stay in memory. Only the token of `--open` is stored, to fetch its
+// logs again after a reload. The browser asks before a reload drops any others.
 window.raftbankOwnLog = (() => {
   const { result, connect, inTime } = window.raftbankIndexedDb;
+  /** The database in which releases up to 0.9.0 kept the open logs, and its two records. */
+  const OLD_DATABASE = "raftbank-own-log";
   const [FILES, WORDING] = [0, 1];
-  /** @param {IDBTransactionMode} mode */
-  const store = async (mode) =>
-    (await connect("raftbank-own-log", "log")).transaction("log", mode).objectStore("log");
 
   const TOKEN_KEY = "raftbank-logs-token";
   /** @type {string | null} */
   let token = null;
-  /**
-   * The logs of `--open`, with the files and the wording that the user has added.
-   * @type {OwnLogs | undefined}
-   */
-  let fetched;
+  /** @type {OwnLogs | undefined} The open logs. */
+  let kept;
+  /** @type {WeakSet<File>} The files of `--open`. */
+  const fetched = new WeakSet();
+  /** @type {Promise<void> | undefined} The one attempt to take the logs that a release has stored. */
+  let takingStored;
 
   /** @param {string | null} next */
   function setToken(next) {
@@ -47,7 +47,7 @@ window.raftbankOwnLog = (() => {
   }
 
   /** @param {File[]} files */
-  const areFetched = (files) => files.some((file) => fetched?.files.includes(file));
+  const areFetched = (files) => files.some((file) => fetched.has(file));
 
   /** @param {string} folder */
   async function fetchLogs(folder) {
@@ -63,70 +63,71 @@ window.raftbankOwnLog = (() => {
     for (const [number, name] of names.entries()) {
       files.push(new File([await (await get(number)).blob()], name));
     }
+    files.forEach((file) => fetched.add(file));
     return { files, wording: JSON.stringify({ words, patterns }) };
   }
 
-  async function readStored() {
-    const log = await store("readonly");
-    const answers = Promise.all([result(log.get(FILES)), result(log.get(WORDING))]);
-    log.transaction.commit?.();
-    const [files, wording] = await answers;
-    // Earlier releases kept a single file.
-    return files && { files: [files].flat(), wording: wording ?? "{}" };
+  /**
+   * Chrome before 119 heeds only `returnValue`.
+   * @param {BeforeUnloadEvent} event
+   */
+  function askFirst(event) {
+    event.preventDefault();
+    event.returnValue = true;
   }
 
-  /**
-   * Replaces the stored files. What is too large is refused when all is written.
-   * @param {File[]} files
-   * @param {string} wording
-   */
-  async function replace(files, wording) {
-    const log = await inTime(store("readwrite"));
-    const written = new Promise((resolve, reject) => {
-      log.transaction.oncomplete = resolve;
-      log.transaction.onabort = () => reject(log.transaction.error);
-    });
-    log.clear();
-    if (files.length > 0) {
-      log.put(files, FILES);
-      log.put(wording, WORDING);
-    }
+  /** @type {(files: File[], wording: string) => void} */
+  function keep(files, wording) {
+    kept = { files, wording };
+    if (!areFetched(files)) setToken(null);
+    if (files.some((file) => !fetched.has(file))) addEventListener("beforeunload", askFirst);
+    else removeEventListener("beforeunload", askFirst);
+  }
+
+  /** @returns {Promise<OwnLogs>} */
+  async function readStored() {
+    const database = await connect(OLD_DATABASE, "log");
+    const log = database.transaction("log").objectStore("log");
+    const answers = Promise.all([result(log.get(FILES)), result(log.get(WORDING))]);
     log.transaction.commit?.(); // As in banks.js, it must not wait for a page that is frozen.
-    return written;
+    database.close();
+    // Early releases kept a single file.
+    const [stored = [], wording = "{}"] = await answers;
+    // A stored file may become unreadable with its database.
+    const files = [stored].flat().map(async (file) => new File([await file.arrayBuffer()], file.name));
+    return { files: await Promise.all(files), wording };
+  }
+
+  /** Moves the logs that a release has stored into memory, unless the visitor has opened others meanwhile. */
+  async function takeStored() {
+    // Without a storage nothing was kept.
+    const databases = await inTime(Promise.resolve().then(() => indexedDB.databases()).catch(() => []));
+    if (!databases.some(({ name }) => name === OLD_DATABASE)) return;
+    const stored = await inTime(readStored().catch(() => undefined));
+    if (stored && !kept) keep(stored.files, stored.wording);
+    inTime(result(indexedDB.deleteDatabase(OLD_DATABASE))).catch(() => {
+      window.raftbankStorageAlert("The browser may still have a copy of the logs.", "Close Raftbank’s other tabs, and load the log viewer again.");
+    });
   }
 
   return {
     areFetched,
+    keep,
 
     async first() {
       if (token === null) {
-        // Without a storage nothing was kept.
-        return inTime(readStored().catch(() => undefined)).catch(() => {
-          throw "The browser’s storage does not answer. If it has logs of yours, open their files again.";
+        await (takingStored ??= takeStored()).catch(() => {
+          if (!kept) throw "The browser’s storage does not answer. If it has logs of yours, open their files again.";
         });
+      } else if (!kept) {
+        if (!/^[0-9a-f]+$/i.test(token)) throw "This link to logs is damaged. Drop the files here instead.";
+        const logs = await fetchLogs(token).catch(() => {
+          throw "The logs could not be fetched, because the program that served them has ended. " +
+            "Run it with --open again, or drop the files here.";
+        });
+        kept ??= logs;
       }
-      if (!/^[0-9a-f]+$/i.test(token)) throw "This link to logs is damaged. Drop the files here instead.";
-      const logs = fetched ?? await fetchLogs(token).catch(() => {
-        throw "The logs could not be fetched, because the program that served them has ended. " +
-          "Run it with --open again, or drop the files here.";
-      });
-      return (fetched ??= logs);
-    },
-
-    // Without files it forgets those that it has. The viewer itself reports files that were not kept.
-    async write(files, wording) {
-      if (areFetched(files)) {
-        fetched = { files, wording };
-        return;
-      }
-      fetched = undefined;
-      setToken(null);
-      await replace(files, wording).catch((error) => {
-        if (files.length === 0) {
-          window.raftbankStorageAlert("The browser may still have a copy of the log.", "Load the page again, and close the log if it returns.");
-        }
-        throw error;
-      });
+      return kept?.files.length ? kept : undefined;
     },
 
     analyze(module, files, wording, hear) {

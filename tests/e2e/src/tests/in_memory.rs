@@ -1,4 +1,4 @@
-//! Tests that other people's data stays in memory: a graded class, and the logs of `--open`.
+//! Tests that other people's data stays in memory: a graded class, and logs.
 
 use super::homework::PASTE;
 use super::hosting::copy_built_page;
@@ -95,8 +95,8 @@ pub(crate) async fn a_class_is_in_no_storage(page: &Page) {
 }
 
 /// The logs of `--open` are fetched again after a reload, and stay in memory beside an added file.
-/// Only the files that the user opens in their place are stored.
-pub(crate) async fn fetched_logs_are_in_no_storage(page: &Page) {
+/// Dropped files stay in memory too, and the browser asks before it drops them.
+pub(crate) async fn logs_are_in_no_storage(page: &Page) {
     const SECRET: &str = "db7.internal.example";
     let copy = copy_built_page();
     let folder = copy.path().join("logs/c0de");
@@ -111,6 +111,7 @@ pub(crate) async fn fetched_logs_are_in_no_storage(page: &Page) {
     page.go(&format!("{}?logs=c0de#own-raft", server.address())).await;
     sidebar.shows("These logs are not stored.").await;
     wait_until_tools_are_cached(page, 1).await;
+    assert!(!asks_before_leaving(page).await, "a reload fetches them again");
     page.reload().await;
     sidebar.shows("These logs are not stored.").await;
 
@@ -133,11 +134,14 @@ pub(crate) async fn fetched_logs_are_in_no_storage(page: &Page) {
     page.reload().await;
     page.alert().shows("the program that served them has ended").await;
     drop_files(page, &[("own.log", "0 my own words\n1 LEAD S1 term=5\n")]).await;
-    sidebar.shows("This browser keeps these logs").await;
-    let is_stored = async || places_with(page, "my own words").await == ["raftbank-own-log"];
-    page.wait_until("the dropped file is stored", is_stored).await;
-    page.reload().await;
-    page.button("Close own.log").appears().await;
+    sidebar.shows("A reload closes them").await;
+    page.open_from_learn("Log lab").await;
+    assert!(asks_before_leaving(page).await, "the dropped file is still open");
+    assert_nowhere(page, "my own words").await;
+    page.open_from_learn("Log viewer").await;
+    page.button("Close own.log").click().await;
+    page.text_field("Your log").appears().await;
+    assert!(!asks_before_leaving(page).await, "the file is closed");
     let errors = page.console_errors().await;
     assert!(errors.iter().all(|error| error.contains("404")), "{errors:?}");
 }

@@ -34,8 +34,6 @@ pub(crate) async fn violations_in_a_log_are_shown(page: &Page) {
     timeline.shows("1.896").await;
     timeline.button("Play").appears().await;
 
-    page.reload().await;
-    sidebar.shows("S2 forgot its vote").await;
     page.button("Close example.log").click().await;
 
     let lines = [
@@ -57,9 +55,9 @@ pub(crate) async fn violations_in_a_log_are_shown(page: &Page) {
     page.region("Cluster").appears().await;
 }
 
-/// Two files, one of them gzipped, are dropped together and survive a reload. A single file stored
-/// by an earlier release is restored too.
-pub(crate) async fn several_logs_are_diagnosed_and_stored(page: &Page) {
+/// Two files, one of them gzipped, are dropped together. A file that an earlier release has stored
+/// opens once.
+pub(crate) async fn several_logs_are_diagnosed(page: &Page) {
     open_log_viewer(page).await;
     let (leader, peer) = ("a1b2c3d4e5f60718", "b7e1f00d12345678");
     let line =
@@ -87,12 +85,7 @@ pub(crate) async fn several_logs_are_diagnosed_and_stored(page: &Page) {
     sidebar.list("What happened").button("09:10:01, one.log:1").click().await;
     cluster.shows("Leads term 2").await;
 
-    wait_until_stored(page, 2).await;
-    page.reload().await;
-    sidebar.shows("2 etcd logs").await;
     page.button("Close 2 etcd logs").click().await;
-    wait_until_stored(page, 0).await;
-
     let store_single_file =
         "return raftbankIndexedDb.connect('raftbank-own-log', 'log').then((database) => {
           const file = new File(['1 LEAD S1 term=4\\n2 LEAD S2 term=4\\n'], 'old.log');
@@ -101,6 +94,13 @@ pub(crate) async fn several_logs_are_diagnosed_and_stored(page: &Page) {
         })";
     page.run(store_single_file, vec![]).await;
     page.reload().await;
+    sidebar.shows("S1 and S2 both led term 4").await;
+    let is_removed = "return indexedDB.databases()
+        .then((all) => all.every(({ name }) => name !== 'raftbank-own-log'))";
+    page.wait_until("the stored file is removed", async || page.run(is_removed, vec![]).await == true)
+        .await;
+    page.open_from_learn("Log lab").await;
+    page.open_from_learn("Log viewer").await;
     sidebar.shows("S1 and S2 both led term 4").await;
 }
 
@@ -123,8 +123,8 @@ pub(crate) async fn a_pattern_parses_unrecognized_lines(page: &Page) {
     shape.button("Apply").click().await;
     sidebar.shows("both led term 7").await;
 
-    wait_until_stored(page, 1).await;
-    page.reload().await;
+    page.open_from_learn("Log lab").await;
+    page.open_from_learn("Log viewer").await;
     sidebar.shows("both led term 7").await;
 }
 
@@ -193,8 +193,8 @@ pub(crate) async fn logs_are_taken_from_the_command_line(page: &Page) {
 
 /// WebKit sometimes leaves a request to IndexedDB unanswered. The test shortens the wait for it.
 pub(crate) async fn a_storage_that_does_not_answer_is_reported(page: &Page) {
-    let stall = "const [open, later] = [indexedDB.open.bind(indexedDB), setTimeout];
-        indexedDB.open = (name) => (name === 'raftbank-own-log' ? {} : open(name));
+    let stall = "const later = setTimeout;
+        indexedDB.databases = () => new Promise(() => {});
         window.setTimeout = (run, ms, reason) =>
           later(run, reason === 'IndexedDB does not answer' ? 2000 : ms, reason);";
     page.region("Cluster").appears().await;
@@ -249,13 +249,6 @@ pub(crate) async fn drop_files(page: &Page, files: &[(&str, &str)]) {
           document.getElementById('cluster').dispatchEvent(drop);
         })()";
     page.run(script, vec![json!(files)]).await;
-}
-
-/// Waits until this many log files are stored in IndexedDB.
-async fn wait_until_stored(page: &Page, files: usize) {
-    let count = "return raftbankOwnLog.first().then((kept) => kept?.files.length ?? 0)";
-    page.wait_until("the files are kept", async || page.run(count, vec![]).await == json!(files))
-        .await;
 }
 
 /// Counts the cached URLs that contain `part`.

@@ -27,9 +27,7 @@ pub(crate) async fn a_cached_page_holds_up_no_database(page: &Page) {
         repeat(() => raftbankWork.synchronise());
         repeat(() => raftbankArchive.list());
         repeat(() => raftbankArchive.remove('no such bank'));
-        repeat(() => raftbankJournal.read(1e9));
-        repeat(() => raftbankOwnLog.first());
-        repeat(() => raftbankOwnLog.write([], '{}'));";
+        repeat(() => raftbankJournal.read(1e9));";
     const LOCK_EACH_DATABASE: &str = "
         const { connect, result, inTime } = raftbankIndexedDb;
         const lock = async ([name, store]) => {
@@ -37,14 +35,10 @@ pub(crate) async fn a_cached_page_holds_up_no_database(page: &Page) {
           await result(database.transaction(store, 'readwrite').objectStore(store).count());
           database.close();
         };
-        const stores = {
-          raftbank: 'journal', 'raftbank-banks': 'entries', 'raftbank-work': 'work', 'raftbank-own-log': 'log',
-        };
+        const stores = { raftbank: 'journal', 'raftbank-banks': 'entries', 'raftbank-work': 'work' };
         const heldUp = (entry) => inTime(lock(entry)).then(() => '', (error) => `${entry[0]}: ${error}. `);
         return Promise.all(Object.entries(stores).map(heldUp)).then((errors) => errors.join('') || 'free')";
     page.state().await;
-    // A page that is frozen while it creates a database still holds that one up, so create the log's first.
-    page.run("return raftbankOwnLog.write([], '{}')", vec![]).await;
     // The moment of leaving cannot be chosen, so try several.
     for visit in 1..=8 {
         let name = format!("Ada {visit}");

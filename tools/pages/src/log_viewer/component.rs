@@ -31,9 +31,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-const NOT_STORED: &str =
-    "The logs are too large for the browser to keep. After a reload, open them again.";
-
 /// Number of lines searched before yielding to the browser.
 const SEARCH_CHUNK_LINES: u32 = 50_000;
 
@@ -78,6 +75,8 @@ struct Reading {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reason {
     Opened,
+    /// The example is not kept, so that the browser does not ask before a reload drops it.
+    Example,
     /// The viewer has started with files that are kept already.
     Restored,
     /// The user has changed a word or a pattern.
@@ -91,6 +90,7 @@ pub(crate) enum Message {
         adds: bool,
     },
     Open(Vec<File>),
+    OpenExample(Vec<File>),
     Add(Vec<File>),
     Reword(wording::Edit),
     Worker(WorkerMessage),
@@ -98,7 +98,6 @@ pub(crate) enum Message {
     Draw,
     Cancel,
     Close,
-    NotStored,
     Snippet(Option<start::Snippet>),
     Log(log::Change),
     Tab(Option<Tab>),
@@ -150,19 +149,9 @@ impl LogViewer {
         }
         self.input = input;
         self.revealed = None;
-        if reason != Reason::Restored {
-            self.keep();
+        if matches!(reason, Reason::Opened | Reason::Reworded) {
+            self.input.keep();
         }
-    }
-
-    /// Keeps the files and the wording for the next opening, and shows a notice if that fails.
-    fn keep(&self) {
-        let (input, send) = (self.input.clone(), self.send.clone());
-        spawn_local(async move {
-            if !input.keep().await && !input.files.is_empty() {
-                send.emit(Message::NotStored);
-            }
-        });
     }
 
     /// Searches the next chunk of lines, and schedules the rest for after the next render.
@@ -191,7 +180,7 @@ impl Component for LogViewer {
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         let link = context.link();
         match message {
-            // The user opened files before the stored ones had loaded.
+            // The user opened files before the kept ones had loaded.
             Message::Initial(_) if !self.input.files.is_empty() || self.reading.is_some() => {}
             Message::Initial(Initial::Nothing) => {}
             Message::Initial(Initial::Found(input)) => self.read(input, Reason::Restored),
@@ -202,6 +191,9 @@ impl Component for LogViewer {
             }
             Message::Open(files) => {
                 self.read(Input { files, ..self.input.clone() }, Reason::Opened)
+            }
+            Message::OpenExample(files) => {
+                self.read(Input { files, ..self.input.clone() }, Reason::Example)
             }
             Message::Add(files) => {
                 let mut input = self.input.clone();
@@ -237,9 +229,8 @@ impl Component for LogViewer {
                 self.reading = None;
                 self.notice = None;
                 self.input.files.clear();
-                self.keep();
+                self.input.keep();
             }
-            Message::NotStored => self.notice = Some(NOT_STORED.to_owned()),
             Message::Tab(tab) => {
                 self.tab = tab;
                 self.revealed = None;

@@ -19,7 +19,7 @@ extern "C" {
     #[wasm_bindgen(method, js_name = areFetched)]
     fn are_fetched(this: &Store, files: &Array) -> bool;
     #[wasm_bindgen(method)]
-    fn write(this: &Store, files: &Array, wording: &str) -> Promise;
+    fn keep(this: &Store, files: &Array, wording: &str);
     #[wasm_bindgen(method, catch)]
     fn analyze(
         this: &Store,
@@ -48,7 +48,7 @@ pub(crate) struct Input {
 /// The input to open when the viewer starts.
 pub(crate) enum Initial {
     Nothing,
-    /// The files that `--open` serves, or else those of the last visit.
+    /// The files that were open last, that `--open` serves, or that an earlier release has stored.
     Found(Input),
     /// A sentence on why they cannot be had.
     Failed(String),
@@ -67,15 +67,14 @@ pub(crate) async fn initial() -> Initial {
 }
 
 impl Input {
-    /// Whether it has files of `--open`, and so stays in memory.
+    /// Whether it has files of `--open`, which a reload fetches again.
     pub(crate) fn is_fetched(&self) -> bool {
         STORE.with(|store| store.are_fetched(&self.files.iter().collect()))
     }
 
-    /// Keeps this input in place of the previous one. Returns false if that fails.
-    pub(crate) async fn keep(&self) -> bool {
-        let (files, wording) = (self.files.iter().collect(), self.wording.to_json());
-        JsFuture::from(STORE.with(|store| store.write(&files, &wording))).await.is_ok()
+    /// Keeps this input for the viewer's next opening in this visit.
+    pub(crate) fn keep(&self) {
+        STORE.with(|store| store.keep(&self.files.iter().collect(), &self.wording.to_json()));
     }
 
     /// Adds files that are not open yet. Names alone cannot tell, since two servers' files may

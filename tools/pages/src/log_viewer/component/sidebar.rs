@@ -12,7 +12,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const FETCHED: &str = "These logs are not stored. A reload works only while the program runs.";
-const STORED: &str = "This browser keeps these logs until you close them.";
+const OPENED: &str = "These logs are not stored. A reload closes them.";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -73,7 +73,7 @@ pub(crate) fn Report(Props { sidebar, is_fetched, send }: &Props) -> Html {
                 <p class="prose">{ &sidebar.coverage }</p>
             </div>
             <p class="footer">
-                <span>{ if *is_fetched { FETCHED } else { STORED } }</span>
+                <span>{ if *is_fetched { FETCHED } else { OPENED } }</span>
                 <button class="button" onclick={send.reform(|_| Message::Pick { adds: true })}>{ "Add a file" }</button>
             </p>
         </>

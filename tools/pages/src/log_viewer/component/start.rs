@@ -39,7 +39,7 @@ pub(crate) fn paste_area(link: &Scope<LogViewer>) -> Html {
 
 pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
     let link = context.link();
-    let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::Open));
+    let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::OpenExample));
     let choose = link.callback(|_| Message::Pick { adds: false });
     let snippet = page.snippet.is_none().then(Snippet::default);
     let print = link.callback(move |_| Message::Snippet(snippet));
@@ -55,7 +55,7 @@ pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
             if let Some(shown) = page.snippet {
                 { snippet_view(shown, link) }
             }
-            <p class="footer"><span>{ "Nothing is uploaded. This browser keeps the logs until you close them." }</span></p>
+            <p class="footer"><span>{ "Nothing is uploaded or stored." }</span></p>
         </>
     }
 }
