@@ -1,4 +1,4 @@
-//! Queries about the leader, the membership and connectivity to a quorum.
+//! Queries about the leader, and connectivity to a quorum.
 //!
 //! Having the leader's role does not mean being able to commit: a leader may be paused, cut off or
 //! already replaced without knowing it. So `leadership` says who leads, and `authority` whether
@@ -7,7 +7,7 @@
 
 use crate::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_raft::Role;
-use raftbank_raft::base::{Membership, ServerId, Term};
+use raftbank_raft::base::{ServerId, Set, Term};
 
 /// The cluster's leader, as far as it is known.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -42,6 +42,22 @@ pub enum Obstacle {
     Outdated,
 }
 
+/// The running voters that are linked to a server, by direction. A voter counts itself in both.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Contacts {
+    /// Those that hear it.
+    pub listeners: Tally,
+    /// Those that it hears.
+    pub heard: Tally,
+}
+
+impl Contacts {
+    /// Returns the voters that hear the server, but whose answers are lost.
+    pub fn unheard(&self) -> Set<ServerId> {
+        self.listeners.counted.difference(&self.heard.counted).copied().collect()
+    }
+}
+
 impl ClusterView {
     /// Returns who leads. Leaders of several terms can exist at once, and the latest counts.
     pub fn leadership(&self) -> Leadership<'_> {
@@ -68,15 +84,6 @@ impl ClusterView {
     /// Returns the highest term of any server that is up.
     pub fn latest_term(&self) -> Option<Term> {
         self.up().filter_map(|server| server.term).max()
-    }
-
-    /// Returns the leader's membership, or else that of the most up-to-date server that is up. If
-    /// none is up, returns the initial membership.
-    pub fn members(&self) -> Option<&Membership> {
-        let best = self
-            .leader()
-            .or_else(|| self.up().max_by_key(|server| (server.log.last_term, server.log.last)));
-        best.map_or(self.founders.as_ref(), |server| server.members.as_ref())
     }
 
     /// Returns the known fault of one direction of a link.
@@ -119,6 +126,28 @@ impl ClusterView {
         let reaches = |other| other == id || (self.is_running(other) && !self.is_cut(id, other));
         (self.faulty_links.is_some() && members.all().all(has_status))
             .then(|| Tally::of(members, reaches))
+    }
+
+    /// Counts a server's links to running voters in each direction, by its own membership.
+    pub fn contacts(&self, id: ServerId) -> Option<Contacts> {
+        let members = self.server(id)?.members.as_ref()?;
+        let passes = |from, to| self.link_fault(from, to) != Some(LinkFault::Cut);
+        let count = |is_linked: &dyn Fn(ServerId) -> bool| {
+            Tally::of(members, |other| other == id || (self.is_running(other) && is_linked(other)))
+        };
+        Some(Contacts {
+            listeners: count(&|other| passes(id, other)),
+            heard: count(&|other| passes(other, id)),
+        })
+    }
+
+    /// Returns the leader if it cannot commit although a quorum hears it and is in no later term.
+    /// Too few answers reach it, and those that hear it start no election.
+    pub fn unanswered_leader(&self) -> Option<ServerId> {
+        let leader = self.leader().filter(|leader| self.is_running(leader.id))?;
+        let mut listeners = self.contacts(leader.id)?.listeners;
+        listeners.counted.retain(|id| self.server(*id).and_then(|voter| voter.term) <= leader.term);
+        (listeners.is_quorum() && !self.can_commit(leader.id)).then_some(leader.id)
     }
 
     /// Returns the running voters that are known to reach a quorum of servers that may vote for
@@ -181,10 +210,8 @@ impl ClusterView {
                     reach.is_quorum()
                 })
         };
-        self.members()
-            .into_iter()
-            .flat_map(|members| Tally::of(members, is_connected).counted)
-            .collect()
+        let servers = self.servers.iter().map(|server| server.id);
+        servers.filter(|id| self.is_voter(*id) && is_connected(*id)).collect()
     }
 
     /// Counts the votes that a candidate has received, by its own membership.

@@ -9,12 +9,14 @@
 
 mod leadership;
 mod log;
+mod members;
 mod tally;
 #[cfg(test)]
 mod tests;
 
-pub use leadership::{Authority, Leadership, Obstacle};
+pub use leadership::{Authority, Contacts, Leadership, Obstacle};
 pub use log::{Entry, LogView, Slot};
+pub use members::CommittedMembers;
 pub use tally::{Share, Tally};
 
 use raftbank_raft::Role;
@@ -25,8 +27,7 @@ use raftbank_raft::base::{Index, Map, Membership, ServerId, Set, Term};
 pub struct ClusterView {
     /// The servers, ordered by id.
     pub servers: Vec<ServerView>,
-    /// The initial membership.
-    pub founders: Option<Membership>,
+    pub committed_members: Option<CommittedMembers>,
     /// Links by sender and receiver. Those that are not listed work normally.
     pub faulty_links: Option<Map<(ServerId, ServerId), LinkFault>>,
     /// The entries that an observer saw committed, even if no server knows that now.

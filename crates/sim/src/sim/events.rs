@@ -262,6 +262,14 @@ impl World {
             cause = cause.or(Some(event));
         }
 
+        // A chain that was replaced on its disk is no evidence of what is committed.
+        if let Some(server) = self.nodes[&id].server().filter(|server| !server.has_foreign_chain())
+            && let raft = server.raft()
+            && let Some(committed) = raft.log().position_at(raft.commit())
+        {
+            self.committed_members.note(committed, raft.membership_at(raft.commit()).1);
+        }
+
         // Staged writes are not durable yet. The server itself holds back the messages that depend
         // on them, so everything in `sends` may leave at once.
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster have outputs");

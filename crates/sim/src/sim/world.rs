@@ -31,6 +31,7 @@ use raftbank_bank::disk::layout::Key;
 use raftbank_bank::disk::{MemoryDisk, record};
 use raftbank_bank::server::{Server, Setup, Unreadable, UsedNumbers, mend_stalled_change};
 use raftbank_bank::sign::Signer;
+use raftbank_view::CommittedMembers;
 use std::fmt;
 use std::sync::Arc;
 
@@ -46,6 +47,8 @@ pub struct World {
     pub(super) network: Network,
     /// The membership that an administrator has requested, until the cluster has it.
     pub(crate) requested_members: Option<Membership>,
+    /// A record for views. Nothing in a run depends on it.
+    pub(super) committed_members: CommittedMembers,
     /// The disk repairs in progress. Each restores one server's damaged disk from the other
     /// servers.
     pub(crate) repairs: Map<ServerId, Repair>,
@@ -164,6 +167,7 @@ impl World {
             clients: Map::new(),
             network: Network::new(config.network, seed),
             requested_members: None,
+            committed_members: CommittedMembers::initial(setup.membership.clone()),
             repairs: Map::new(),
             load: Load::new(seed),
             chaos: ChaosState::new(seed),

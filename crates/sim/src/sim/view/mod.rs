@@ -24,7 +24,7 @@ impl World {
     pub fn view(&self) -> ClusterView {
         ClusterView {
             servers: self.nodes().map(|(id, node)| server(id, node)).collect(),
-            founders: Some(self.setup().membership.clone()),
+            committed_members: Some(self.committed_members.clone()),
             faulty_links: Some(self.faulty_links()),
             ..ClusterView::default()
         }
