@@ -202,6 +202,20 @@ fn a_deleted_storage_is_not_called_saved() {
 }
 
 #[test]
+fn a_second_failure_shows_its_banner_after_the_first_was_dismissed() {
+    let (mut site, mut session) = used_bank();
+    for failure in 1..=2 {
+        site.clear();
+        assert!(session.detect_deletion());
+        assert_eq!(session.banners(), [Banner::Emptied], "failure {failure}");
+        session.dismiss(0);
+        site.send(&mut session, SessionCommand::Save);
+    }
+    assert!(session.supersede());
+    assert_eq!(session.banners(), [Banner::Superseded]);
+}
+
+#[test]
 fn a_first_visit_without_room_is_saved_later() {
     for free in [0, 100, 10_000] {
         let site = Site::new(Image::new());
