@@ -97,8 +97,10 @@ pub(crate) async fn several_logs_are_diagnosed(page: &Page) {
     sidebar.shows("S1 and S2 both led term 4").await;
     let is_removed = "return indexedDB.databases()
         .then((all) => all.every(({ name }) => name !== 'raftbank-own-log'))";
-    page.wait_until("the stored file is removed", async || page.run(is_removed, vec![]).await == true)
-        .await;
+    page.wait_until("the stored file is removed", async || {
+        page.run(is_removed, vec![]).await == true
+    })
+    .await;
     page.open_from_learn("Log lab").await;
     page.open_from_learn("Log viewer").await;
     sidebar.shows("S1 and S2 both led term 4").await;
