@@ -153,3 +153,15 @@ test("a deletion spares what 0.8.0 has written since in another folder", async (
   await host.delete("/one/", "raftbank-work");
   assert.equal(host.local["raftbank-work"], "a later answer");
 });
+
+test("a text is flushed once its copy is complete, whatever is written to other keys", async () => {
+  const host = new Host();
+  const work = await host.visit("/");
+  for (const text of ["one answer", "two answers"]) {
+    work.set("raftbank-work", text);
+    assert.equal(work.isFlushed("raftbank-work"), false);
+    await work.synchronise();
+    work.set("raftbank-lessons", text);
+    assert.equal(work.isFlushed("raftbank-work"), true);
+  }
+});

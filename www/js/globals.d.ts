@@ -84,6 +84,8 @@ interface Window {
     recover(): Promise<void>;
     get(key: string): string | undefined;
     set(key: string, text: string): void;
+    /** Whether this tab has seen the key's text reach the disk. `raftbank-work-flushed` on the window says when to ask again. */
+    isFlushed(key: string): boolean;
     /** Brings localStorage and IndexedDB up to date with each other, and resolves with whether that worked. */
     synchronise(): Promise<boolean>;
     /** Shows an alert unless the writes of a deletion were accepted, and reach both places. */

@@ -18,6 +18,8 @@ window.raftbankWork = (() => {
 
   /** @type {Map<string, WorkVersion>} For each key, the version that continues all that this tab has seen. */
   const known = new Map();
+  /** @type {Map<string, WorkVersion>} The versions that IndexedDB is known to have on the disk. */
+  let flushed = new Map();
   /** Brings other tabs the versions that do not fit into localStorage. */
   const otherTabs = openChannel();
   /** Whether the last use of IndexedDB has worked. */
@@ -85,7 +87,14 @@ window.raftbankWork = (() => {
 
   async function updateBoth() {
     const copies = await inTime(place.openCopies("readwrite")).finally(() => (waiting = undefined));
-    await inTime(place.updateCopies(copies, reconcile));
+    let written = flushed;
+    await inTime(place.updateCopies(copies, (stored) => {
+      const uncopied = reconcile(stored);
+      written = new Map(known);
+      return uncopied;
+    }));
+    flushed = written;
+    dispatchEvent(new Event("raftbank-work-flushed"));
     // An outdated text may hold something that was deleted.
     for (const { key } of updateLocal()) place.removeLocal(key);
   }
@@ -126,6 +135,7 @@ window.raftbankWork = (() => {
       try {
         await early.then(reconcile).finally(async () => (await adopt(root, current)).forEach(learn));
         const uncopied = reconcile(await early);
+        flushed = new Map((await early).map((copy) => [copy.key, parse(copy)]));
         canCopy = true;
         if (isReadOnly()) return;
         const tooLarge = updateLocal();
@@ -136,6 +146,11 @@ window.raftbankWork = (() => {
     },
 
     get: (key) => current(key)?.text,
+
+    isFlushed(key) {
+      const version = current(key);
+      return !version || holds(flushed.get(key), version);
+    },
 
     set(key, text) {
       if (isReadOnly()) throw new Error("A newer Raftbank owns the storage.");

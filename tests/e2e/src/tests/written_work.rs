@@ -29,10 +29,15 @@ pub(crate) async fn written_work_survives_a_killed_browser(page: &Page) {
     let profile = tempfile::tempdir().expect("there is a folder for temporary files");
     let killed = page.open_in(profile.path()).await;
     write_work(&killed).await;
+    killed.go(&format!("{}#lesson=who_may_lead", page.address())).await;
+    killed.sidebar().button("No, S3 is behind").click().await;
+    killed.sidebar().shows("Your answer is saved").await;
     killed.kill().await;
 
     let reopened = page.open_in(profile.path()).await;
     assert_work_is_kept(&reopened).await;
+    open_hand_in(&reopened).await;
+    reopened.sidebar().shows("It holds 2 lessons").await;
     reopened.close().await;
 }
 

@@ -1,5 +1,6 @@
 //! The line in a lesson that says which answer counts, and whether it is saved.
 
+use super::workbook::Record;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::{ButtonStyle, FooterButton, Marking};
 use crate::model::command::{Command, LessonCommand};
@@ -11,6 +12,8 @@ use raftbank_scenario::FirstAnswer;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Keeping {
     Browser,
+    /// In the browser, which has not flushed the newest answer, and would lose it in a crash.
+    Unflushed,
     /// Only in this tab, because the storage is full or blocked.
     Tab,
     /// Only in this embed, until it is reloaded.
@@ -22,7 +25,7 @@ pub(crate) enum Keeping {
 impl Keeping {
     pub(crate) fn warning(self) -> Option<&'static str> {
         match self {
-            Self::Browser => None,
+            Self::Browser | Self::Unflushed => None,
             Self::Tab => {
                 Some("This browser can’t save answers. Hand them in before you close this tab.")
             }
@@ -36,11 +39,11 @@ impl Keeping {
     }
 }
 
-/// Words the line for a step with a question, a challenge or the summary. `first` is the answer
-/// that counts, and `is_reminding` says that the student has tried to go on without one.
+/// Words the line for a step with a question, a challenge or the summary. `record` is the lesson's
+/// work in the workbook, and `is_reminding` says that the student has tried to go on without an answer.
 pub(crate) fn line(
     player: &LessonPlayer,
-    first: Option<FirstAnswer>,
+    record: &Record,
     keeping: Keeping,
     is_reminding: bool,
 ) -> Option<Marking> {
@@ -48,12 +51,13 @@ pub(crate) fn line(
         Some(step) => Some(step.question.as_ref()?),
         None => None,
     };
+    let first = player.question_index().and_then(|index| record.work.first_answers()[index]);
     let is_open = first.is_none() && player.is_asking();
-    let is_saved = keeping == Keeping::Browser;
+    let is_kept = keeping.warning().is_none();
     let standing = match first {
-        None if !is_open => "",
+        None if !is_open => missing_work(player, record),
         None if is_reminding => "Choose an answer first.",
-        None if is_saved => "Your first answer counts, and is saved.",
+        None if is_kept => "Your first answer counts, and is saved.",
         None => "Your first answer counts.",
         Some(FirstAnswer { chosen: None, .. }) => "You skipped this question, so it gets no mark.",
         Some(FirstAnswer { chosen: Some(chosen), .. }) if player.chosen() != Some(chosen) => {
@@ -62,7 +66,8 @@ pub(crate) fn line(
                 typeset(&question?.answers.get(chosen)?.text)
             )
         }
-        Some(_) if is_saved => "Your answer is saved in this browser.",
+        Some(_) if keeping == Keeping::Browser => "Your answer is saved in this browser.",
+        Some(_) if is_kept => "Your first answer counts.",
         Some(_) => "",
     };
 
@@ -77,5 +82,19 @@ pub(crate) fn line(
             .is_frame()
             .then(|| link("Use a tab of its own", Command::Deliver(Delivery::OwnTab))),
     };
-    (!standing.is_empty() || !is_saved).then_some(marking)
+    (!standing.is_empty() || !is_kept).then_some(marking)
+}
+
+/// Says what the lesson has passed, although the workbook lacks it. Nothing is recorded in a presentation.
+fn missing_work(player: &LessonPlayer, record: &Record) -> &'static str {
+    let has_won = !player.has_rounds() && player.submission().is_some();
+    match player.step() {
+        Some(_) if player.chosen().is_some() => "This answer was not kept. Go back to give yours.",
+        Some(_) => "You have not answered this question. Go back to answer it.",
+        None if has_won && record.work.solution.is_none() => "This solution was not kept.",
+        None if player.is_done() && record.has_open_question() => {
+            "You have not answered every question."
+        }
+        None => "",
+    }
 }

@@ -3,7 +3,7 @@
 //! A workbook is a few keys that end in its id, such as `raftbank-work/3fa04c1d`. The keys without
 //! an id hold the one workbook that releases up to 0.8.0 had, so that needs no migration.
 
-use super::workbook::Workbook;
+use super::workbook::{self, Workbook};
 use crate::model::hand_in::WorkbookId;
 use crate::platform::work::{self, PROGRESS_KEY, WorkStore};
 use std::cell::RefCell;
@@ -127,6 +127,11 @@ impl WorkbookStore<'_> {
             }
             is_gone
         })
+    }
+
+    /// Returns the whole key under which its answers are written.
+    pub(crate) fn answers_key(&self) -> String {
+        self.key(workbook::KEY)
     }
 
     fn key(&self, key: &str) -> String {

@@ -12,7 +12,7 @@ use raftbank_scenario::{LessonSource, LessonWork, Scenario, Statement};
 use serde::{Deserialize, Serialize};
 
 /// The key of the records, each of which is a line of JSON.
-const KEY: &str = "raftbank-work";
+pub(super) const KEY: &str = "raftbank-work";
 
 /// The records in the course's order, and then those of other lessons by their titles.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

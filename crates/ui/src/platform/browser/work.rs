@@ -20,6 +20,8 @@ extern "C" {
     fn get(this: &Store, key: &str) -> Result<Option<String>, JsValue>;
     #[wasm_bindgen(method, catch)]
     fn set(this: &Store, key: &str, text: &str) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, catch, js_name = isFlushed)]
+    fn is_flushed(this: &Store, key: &str) -> Result<bool, JsValue>;
     #[wasm_bindgen(method, js_name = reportDeletion)]
     fn report_deletion(this: &Store, is_accepted: bool);
 }
@@ -28,11 +30,19 @@ extern "C" {
 pub struct BrowserStore;
 
 impl BrowserStore {
+    /// The window's event after which [`Self::is_flushed`] may have become true.
+    pub(crate) const FLUSHED: &str = "raftbank-work-flushed";
+
     /// Brings back what `localStorage` has lost. Nothing may be read before that.
     pub(crate) async fn recover() {
         if let Some(recovered) = STORE.with(|store| store.as_ref().map(Store::recover)) {
             let _ = JsFuture::from(recovered).await;
         }
+    }
+
+    /// Whether a key's text would survive a browser crash.
+    pub(crate) fn is_flushed(key: &str) -> bool {
+        STORE.with(|store| store.as_ref().is_some_and(|store| store.is_flushed(key) == Ok(true)))
     }
 
     pub(crate) fn report_deletion(is_accepted: bool) {

@@ -64,17 +64,17 @@ impl Controller {
         self.followed_lesson().filter(|player| player.is_homework() && self.is_own_work())
     }
 
-    /// Returns the answer that counts for each question of a lesson.
-    fn first_answers(&self, player: &LessonPlayer) -> Vec<Option<FirstAnswer>> {
+    /// Returns what the open workbook has of a lesson.
+    fn record(&self, player: &LessonPlayer) -> Record {
         let mut blank = Record::blank(player);
         blank.work.update_questions();
-        self.homework.workbook.find(&blank).unwrap_or(&blank).work.first_answers()
+        self.homework.workbook.find(&blank).cloned().unwrap_or(blank)
     }
 
     /// Returns the answer that counts for the question of the open step.
     fn first_answer(&self) -> Option<FirstAnswer> {
         let player = self.homework_player()?;
-        self.first_answers(player)[player.question_index()?]
+        self.record(player).work.first_answers()[player.question_index()?]
     }
 
     pub(super) fn awaits_first_answer(&self) -> bool {
@@ -89,7 +89,7 @@ impl Controller {
             let is_open = |first: &Option<FirstAnswer>| first.is_none() || !self.is_recording();
             self.is_own_work()
                 && self.lessons.written_text.as_ref() != Some(&player.text)
-                && self.first_answers(player).iter().any(is_open)
+                && self.record(player).work.first_answers().iter().any(is_open)
         })
     }
 
@@ -136,7 +136,7 @@ impl Controller {
         if let (Some(lesson), Some(player)) =
             (lesson, self.lesson().filter(|_| self.is_recording()))
         {
-            let is_complete = !self.first_answers(player).contains(&None);
+            let is_complete = !self.record(player).has_open_question();
             self.note_progress(lesson, 0, step_count(player), is_complete);
         }
     }
@@ -211,8 +211,10 @@ impl Controller {
             Keeping::Tab
         } else if self.platform.is_in_foreign_frame() {
             Keeping::ForeignFrame
-        } else {
+        } else if self.platform.is_work_flushed(&self.workbook_store().answers_key()) {
             Keeping::Browser
+        } else {
+            Keeping::Unflushed
         }
     }
 
@@ -226,12 +228,8 @@ impl Controller {
     }
 
     pub(super) fn marking(&self) -> Option<Marking> {
-        marking::line(
-            self.homework_player()?,
-            self.first_answer(),
-            self.keeping(),
-            self.homework.is_reminding,
-        )
+        let player = self.homework_player()?;
+        marking::line(player, &self.record(player), self.keeping(), self.homework.is_reminding)
     }
 
     /// Returns the engine revision on which the student began a teacher's lesson that has open

@@ -34,6 +34,8 @@ pub(crate) trait Platform {
     fn storage_get(&self, key: &str) -> Option<String>;
     fn storage_set(&self, key: &str, text: &str);
     fn work(&self) -> &dyn WorkStore;
+    /// Whether that store's text for a key would survive a browser crash.
+    fn is_work_flushed(&self, key: &str) -> bool;
     /// Returns the text in the lesson editor, while that is on screen.
     fn editor_text(&self) -> Option<Rc<str>>;
 

@@ -6,8 +6,17 @@ use crate::platform::address::{self, Display, HOMEWORK, LinkTarget};
 use crate::platform::{browser, compression};
 use wasm_bindgen_futures::spawn_local;
 
-/// Keeps the open panel up to date with what other tabs store.
+/// Keeps a lesson up to date with what is flushed, and the open panel with what other tabs store.
 pub(super) fn listen(runtime: &Runtime) {
+    let handle = runtime.clone();
+    browser::listen_forever(browser::BrowserStore::FLUSHED, move || {
+        handle.with(|driver| {
+            if driver.shown.as_ref().is_some_and(|page| page.marking.is_some()) {
+                driver.refresh();
+            }
+        });
+    });
+
     let runtime = runtime.clone();
     browser::listen_forever("storage", move || {
         runtime.with(|driver| {

@@ -56,6 +56,10 @@ impl Platform for Browser {
         &browser::BrowserStore
     }
 
+    fn is_work_flushed(&self, key: &str) -> bool {
+        browser::BrowserStore::is_flushed(key)
+    }
+
     fn editor_text(&self) -> Option<Rc<str>> {
         learn::component::editor_text()
     }

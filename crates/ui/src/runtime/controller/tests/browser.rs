@@ -174,6 +174,10 @@ impl Platform for Browser {
         self
     }
 
+    fn is_work_flushed(&self, _: &str) -> bool {
+        self.durability.get() == Durability::Flushed
+    }
+
     fn editor_text(&self) -> Option<Rc<str>> {
         self.editor_text.clone()
     }

@@ -1,6 +1,7 @@
 //! Tests that a question gets the answer that the student gave to it, and no other.
 
 use super::*;
+use crate::features::banks::Durability;
 use crate::model::shortcuts::Stride;
 use raftbank_scenario::library;
 
@@ -29,6 +30,48 @@ fn nothing_but_an_option_or_skip_passes_a_new_question() {
         controller.send(command);
         assert!(!controller.is_asking(), "an answered question can be passed");
     }
+}
+
+#[test]
+fn an_answer_is_called_saved_only_once_it_is_flushed() {
+    let browser = Browser::default();
+    let mut controller = browser.open(Display::Page);
+    controller.open_lesson(TERMS, QUESTION);
+    browser.durability.set(Durability::Flushing);
+    controller.press(LessonCommand::Answer(0));
+    assert_eq!(standing(&mut controller), "Your first answer counts.");
+    browser.durability.set(Durability::Flushed);
+    assert_eq!(standing(&mut controller), "Your answer is saved in this browser.");
+}
+
+#[test]
+fn what_was_presented_is_said_to_be_missing_from_the_workbook() {
+    type Presenting = fn(&mut Controller);
+    let cases: [(&str, usize, Presenting, &str); 4] = [
+        (TERMS, QUESTION, |tab| tab.press(LessonCommand::Answer(0)), "This answer was not kept."),
+        (TERMS, QUESTION, |tab| tab.press(LessonCommand::Next), "You have not answered this"),
+        (TERMS, QUESTION, |tab| tab.take_steps(0), "You have not answered every question."),
+        (CHALLENGE, 0, |tab| tab.win_by("pause S1"), "This solution was not kept."),
+    ];
+    for (lesson, step, present, said) in cases {
+        let mut tab = open();
+        tab.open_lesson(lesson, step);
+        tab.send(Command::Display(Display::Lecture));
+        present(&mut tab);
+        tab.send(Command::Display(Display::Page));
+        assert!(standing(&mut tab).starts_with(said), "{said}: {}", standing(&mut tab));
+        assert_eq!(tab.handed_in(), [], "{said}");
+    }
+}
+
+#[test]
+fn own_work_is_not_said_to_be_missing() {
+    let mut tab = open();
+    tab.finish(TERMS, 0);
+    assert!(tab.page().marking.is_none());
+    tab.open_lesson(CHALLENGE, 0);
+    tab.win_by("pause S1");
+    assert!(tab.page().marking.is_none());
 }
 
 #[test]
