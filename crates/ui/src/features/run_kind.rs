@@ -4,6 +4,8 @@ use crate::features::attacks::Sandbox;
 use crate::features::compare::CompareOptions;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::platform::address::{COMPARE, Destination};
+use raftbank_input::Fragment;
 
 /// The kind of an open run. All but the visitor's own bank are *imported*: they live in memory, and
 /// suspend that bank while they are shown.
@@ -43,6 +45,20 @@ impl RunKind {
 
     pub(crate) fn compare_options(&self) -> Option<CompareOptions> {
         if let Self::Compare(_, options) = self { Some(*options) } else { None }
+    }
+
+    /// Shows an imported run in Compare or alone, as an address of it says.
+    pub(crate) fn follow_address(&mut self, address: &str) {
+        let is_compared = Fragment::of(address).has(COMPARE)
+            || matches!(Destination::of(address), Destination::Compare(_));
+        match self {
+            Self::Imported(run) if is_compared => {
+                let settings = CompareOptions::of(address).unwrap_or_default().settings;
+                *self = Self::Compare(run.clone(), CompareOptions::new(settings, None));
+            }
+            Self::Compare(run, _) if !is_compared => *self = Self::Imported(run.clone()),
+            _ => {}
+        }
     }
 
     pub(crate) fn sandbox(&self) -> Option<Sandbox> {

@@ -3,6 +3,7 @@
 pub(crate) mod attacks;
 pub(crate) mod homework;
 pub(crate) mod replacement;
+pub(crate) mod screen;
 
 use crate::platform::work::WorkStore;
 

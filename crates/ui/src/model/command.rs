@@ -30,7 +30,12 @@ use raftbank_sim::sim::history::BranchId;
 use raftbank_sim::sim::{Action, Config};
 use raftbank_sim::trace::EventId;
 use raftbank_why::Question;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
+
+/// The identifier of a run in its tab, by which an entry of the browser's history names it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct RunId(pub u64);
 
 /// A request from a component, a shortcut or a browser event to the runtime.
 #[derive(Clone, Debug, PartialEq)]
@@ -156,6 +161,9 @@ pub(crate) enum Command {
     Return,
     /// Adds the imported run to the user's banks, and makes it the open one.
     Adopt,
+    /// Opens a run that the tab has kept.
+    OpenKept(RunId),
+    DeleteKept(RunId),
     AddressChanged,
     /// Reports that printing is about to start (`true`) or has ended.
     Print(bool),

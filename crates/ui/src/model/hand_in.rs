@@ -1,7 +1,7 @@
 //! The state and the commands of students' workbooks, and of the panel in which they are handed in.
 
 /// The name of a workbook in the store. The default is the one of releases up to 0.8.0.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(crate) struct WorkbookId(String);
 
 impl WorkbookId {

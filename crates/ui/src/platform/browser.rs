@@ -4,7 +4,9 @@ mod history;
 mod persistence;
 mod work;
 
-pub(crate) use history::{address, reload, set_address, visit, was_reloaded, was_visited};
+pub(crate) use history::{
+    address, entry_id, reload, set_address, visit, was_reloaded, was_visited,
+};
 pub(crate) use persistence::{check_persistence, is_persistent, request_persistence};
 pub use work::BrowserStore;
 

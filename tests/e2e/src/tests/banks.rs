@@ -195,7 +195,7 @@ pub(crate) async fn a_branch_says_that_it_is_not_saved_and_can_be_kept(page: &Pa
     page.drop_file(read("610e3e1/payments.run.json")).await;
     wait_for_alice_balance(page, 90).await;
     pay_in_a_branch(7).await;
-    expect_status(page, "only in memory").await;
+    expect_status(page, "only in this tab").await;
     page.sidebar().button("Keep this one").click().await;
     page.sidebar().shows("Your old bank is kept").await;
     page.go(&format!("{}#lesson=tour", page.address())).await;

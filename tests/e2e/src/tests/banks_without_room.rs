@@ -24,7 +24,7 @@ async fn start_again_in_memory(page: &Page, reason: &str, status: &str) {
     assert!(file.text.contains("raftbank/S1/block/2"), "{}", file.text);
 
     sidebar.named("Run the other bank in memory").click().await;
-    expect_status(page, "only in memory").await;
+    expect_status(page, "only in this tab").await;
     pay(page, 5).await;
 }
 

@@ -80,17 +80,13 @@ impl Sequence {
         is_first
     }
 
-    /// Notes that *Next* has begun a step. The heal belongs to the partition, whose fork it ends.
+    /// Notes that *Next* has begun a step.
     pub(crate) fn begin(&mut self, kind: Kind) {
-        if kind != Kind::Heal {
-            self.unfinished = Some(kind);
-        }
+        self.unfinished = Some(kind);
     }
 
-    pub(crate) fn end(&mut self, kind: Kind) {
-        if kind != Kind::Partition {
-            self.unfinished = None;
-        }
+    pub(crate) fn end(&mut self) {
+        self.unfinished = None;
     }
 
     pub(super) fn is_in_step(&self) -> bool {

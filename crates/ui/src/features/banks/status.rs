@@ -55,7 +55,7 @@ impl SaveStatus {
             Self::Lesson => "This is a lesson’s bank. Leave it to return to yours.",
             Self::Example => "This is an example.",
             Self::Sandbox => "Your own bank is unchanged.",
-            Self::Imported => "This run is only in memory. Keep it to save it.",
+            Self::Imported => "This run is only in this tab. Keep it to save it.",
             Self::Embed => "This page is embedded. Open it in Raftbank.",
             Self::Storage(reason) => match reason {
                 Banner::Blocked => "This browser blocks storage. Allow site data.",
@@ -79,7 +79,7 @@ impl SaveStatus {
             Self::AtRisk(risk) => Some(risk.explanation().to_owned()),
             Self::Storage(reason) => reason.texts().map(|(_, what, why)| format!("{what} {why}")),
             Self::Branch(_) => Some(
-                "A reload loses this branch. Going on with it adds a bank, and keeps your old one."
+                "Only this tab has this branch. Going on with it adds a bank, and keeps your old one."
                     .to_owned(),
             ),
             Self::Imported => {

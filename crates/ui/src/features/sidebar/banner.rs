@@ -5,7 +5,7 @@
 //! saved in `localStorage`.
 
 use super::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
-use crate::model::command::{BankId, BanksCommand, Command, Download};
+use crate::model::command::{BankId, BanksCommand, Command, Download, RunId};
 use crate::model::selection::{Panel, Selection};
 use crate::model::standing::repair::REPAIR;
 use crate::widgets::Icon;
@@ -60,6 +60,8 @@ pub(crate) enum Banner {
     RulesRefused(Box<Config>),
     /// The storage refused a batch of buffered writes.
     WriteFailed { why: String },
+    /// The tab keeps this run, to which no entry of its history leads.
+    Kept(RunId),
 }
 
 /// Returns the first urgent banner as a notice.
@@ -112,8 +114,17 @@ pub(crate) fn footer(banners: &[Banner]) -> Option<Footer> {
         )),
         _ => None,
     });
-    let (text, name, command) = news?;
+    let Some((text, name, command)) = news else { return banners.iter().find_map(kept_footer) };
     Some(Footer::new(text, vec![FooterButton::new(name, ButtonStyle::Button, command)]))
+}
+
+fn kept_footer(banner: &Banner) -> Option<Footer> {
+    let Banner::Kept(id) = *banner else { return None };
+    let buttons = vec![
+        FooterButton::new("Delete them", ButtonStyle::Bare, Command::DeleteKept(id)),
+        FooterButton::new("Open them", ButtonStyle::Button, Command::OpenKept(id)),
+    ];
+    Some(Footer::new("This tab has kept your unsaved moves.", buttons))
 }
 
 impl Banner {
@@ -167,6 +178,7 @@ impl Banner {
             Self::Full
             | Self::FullOfOtherData
             | Self::Damaged { .. }
+            | Self::Kept(_)
             | Self::NewVersion => return None,
             Self::Blocked => (
                 "Nothing is saved",

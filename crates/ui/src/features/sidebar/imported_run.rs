@@ -1,13 +1,14 @@
 //! Describes a run that is shown instead of the visitor's own bank: one from a link, a file, a
 //! lesson or a search.
 //!
-//! An imported run lives only in memory. The visitor's own bank stays unchanged, both in the
+//! An imported run lives only in its tab. The visitor's own bank stays unchanged, both in the
 //! browser's storage and on the page.
 
 use raftbank_sim::sim::run::Finding;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ImportedRun {
     pub origin: Origin,
     pub name: Option<Rc<str>>,
@@ -20,7 +21,7 @@ pub(crate) struct ImportedRun {
     pub cover_until: Option<u64>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Origin {
     Link,
     File,
@@ -38,10 +39,13 @@ pub(crate) enum Origin {
     OwnCopy,
     /// Any other run that Compare has opened, and the lesson whose last page has asked for that.
     Compare {
+        #[serde(skip)]
         from_lesson: Option<&'static str>,
     },
     /// A bank that the browser's storage has refused.
     Memory,
+    /// The visitor's own bank with its unsaved moves, as it was before a reload or a change of bank.
+    Earlier,
 }
 
 impl ImportedRun {
@@ -61,6 +65,7 @@ impl ImportedRun {
             Origin::Bug => "The run before the bug",
             Origin::OwnCopy | Origin::Compare { .. } => "From Compare",
             Origin::Memory => "A bank in memory",
+            Origin::Earlier => "Your earlier run",
             Origin::Search => "From the search",
         }
     }

@@ -7,7 +7,8 @@
 //! and Forward lose it.
 
 use super::{
-    clock_ms, listen_forever, random, tab_storage_get, tab_storage_remove, tab_storage_set, window,
+    clock_ms, dispatch_event, listen_forever, random, tab_storage_get, tab_storage_remove,
+    tab_storage_set, window,
 };
 use gloo_timers::callback::Timeout;
 use raftbank_input as input;
@@ -42,15 +43,16 @@ pub(crate) fn address() -> String {
 
 /// Replaces the address of the current entry, without navigating.
 pub(crate) fn set_address(address: &str) {
-    let to = Entry { id: current_id(), address: address.to_owned() };
+    let to = Entry { id: entry_id(), address: address.to_owned() };
     WRITER.with_borrow_mut(|writer| writer.request(to, false));
 }
 
-/// Adds an entry to the history, or replaces the current one, and marks it as visited.
-pub(crate) fn visit(address: &str, replaces: bool) {
-    let kept_id = if replaces { current_id() } else { None };
+/// Adds an entry to the history, or replaces the current one, and marks it as visited. The entry of an
+/// imported run gets that run's id.
+pub(crate) fn visit(address: &str, replaces: bool, run: Option<u64>) {
+    let kept_id = if replaces { entry_id() } else { None };
     // An id of 0 would be falsy in JavaScript, like an entry without a state.
-    let id = kept_id.unwrap_or_else(|| (random() as u32).max(1));
+    let id = run.or(kept_id).unwrap_or_else(|| u64::from(random() as u32).max(1));
     let to = Entry { id: Some(id), address: address.to_owned() };
     WRITER.with_borrow_mut(|writer| writer.request(to, !replaces));
 }
@@ -58,7 +60,7 @@ pub(crate) fn visit(address: &str, replaces: bool) {
 /// Whether the page has shown this history entry before, unlike a link that was just opened.
 pub(crate) fn was_visited() -> bool {
     // Earlier releases marked an entry with `true`.
-    current_id().is_some() || state().is_truthy()
+    entry_id().is_some() || state().is_truthy()
 }
 
 pub(crate) fn reload() {
@@ -67,7 +69,8 @@ pub(crate) fn reload() {
     let _ = window().location().reload();
 }
 
-fn current_id() -> Option<u32> {
+/// Returns the id of the current entry, if it was visited.
+pub(crate) fn entry_id() -> Option<u64> {
     let delayed = WRITER.with_borrow(|writer| writer.current().map(|write| write.to.id));
     delayed.unwrap_or_else(|| Entry::current().id)
 }
@@ -85,15 +88,15 @@ pub(crate) fn was_reloaded() -> bool {
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct Entry {
-    /// A random number in the entry's state, which distinguishes entries with the same address.
+    /// A number in the entry's state, which distinguishes entries with the same address.
     /// Only a visited entry has one.
-    id: Option<u32>,
+    id: Option<u64>,
     address: String,
 }
 
 impl Entry {
     fn current() -> Self {
-        let id = state().as_f64().map(|id| id as u32);
+        let id = state().as_f64().map(|id| id as u64);
         Self { id, address: window().location().href().unwrap_or_default() }
     }
 }
@@ -115,7 +118,7 @@ impl Write {
     fn send(&self) -> Result<(), JsValue> {
         let history = window().history()?;
         let address = Some(self.to.address.as_str());
-        let state = self.to.id.map_or_else(state, JsValue::from);
+        let state = self.to.id.map_or_else(state, |id| JsValue::from_f64(id as f64));
         if self.adds_entry {
             history.push_state_with_url(&state, "", address)
         } else {
@@ -131,12 +134,18 @@ struct Writer {
     /// The time at which the writes so far would have ended, had each taken [`INTERVAL_MS`].
     busy_until_ms: f64,
     has_timer: bool,
+    /// The entry that was current after the last write or traversal.
+    seen: Entry,
 }
 
 impl Writer {
     /// Resumes the write that was delayed when the page was reloaded.
     fn start() -> Self {
-        listen_forever("popstate", || WRITER.with_borrow_mut(Self::schedule));
+        listen_forever("popstate", || {
+            if WRITER.with_borrow_mut(Self::follow_traversal) {
+                dispatch_event("hashchange");
+            }
+        });
         let mut delayed: Option<Write> =
             tab_storage_get(STORAGE_KEY).and_then(|json| serde_json::from_str(&json).ok());
         // If the write was made after the reload had begun, WebKit opens the old address without
@@ -146,9 +155,24 @@ impl Writer {
         {
             write.from.id = None;
         }
-        let mut writer = Self { delayed, busy_until_ms: 0.0, has_timer: false };
+        let mut writer =
+            Self { delayed, busy_until_ms: 0.0, has_timer: false, seen: Entry::current() };
         writer.schedule();
         writer
+    }
+
+    /// Notes that another entry is current. Returns true if it has the address of the last one, so that
+    /// the browser reports no change.
+    fn follow_traversal(&mut self) -> bool {
+        let left = std::mem::replace(&mut self.seen, Entry::current());
+        let is_alike = left.address == self.seen.address && left.id != self.seen.id;
+        let is_visited = self.seen.id.is_some();
+        if is_alike && !is_visited {
+            // Opening the current address again has only emptied the entry's state.
+            self.send(Write { from: Entry::current(), to: left, adds_entry: false });
+        }
+        self.schedule();
+        is_alike && is_visited
     }
 
     /// The delayed write, if it belongs to the current entry.
@@ -189,6 +213,7 @@ impl Writer {
     fn send(&mut self, write: Write) {
         match write.send() {
             Ok(()) => {
+                self.seen = Entry::current();
                 self.busy_until_ms = self.busy_until_ms.max(clock_ms()) + f64::from(INTERVAL_MS);
             }
             Err(_) => self.delay(write),

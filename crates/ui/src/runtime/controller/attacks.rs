@@ -151,7 +151,7 @@ impl Controller {
                 commands.into_iter().for_each(|command| self.tamper(command))
             }
             Some(Step::Finish) => {
-                self.session.own_bank().attacks.sequence.end(plan.kind);
+                self.session.own_bank().attacks.sequence.end();
                 guide.iter_mut().for_each(|guide| guide.finish(&self.scene(), row.as_ref()))
             }
             Some(Step::GiveUp) => {
@@ -270,7 +270,11 @@ impl Controller {
         match self.session.run.kind {
             _ if self.screen.display == Display::Embed => None,
             RunKind::Lesson(_) | RunKind::Compare(..) => None,
-            RunKind::Imported(ref run) if run.origin == Origin::Payments => Some(Attacker::Visitor),
+            RunKind::Imported(ref run)
+                if matches!(run.origin, Origin::Payments | Origin::Earlier) =>
+            {
+                Some(Attacker::Visitor)
+            }
             RunKind::Imported(_) => Some(Attacker::Unknown),
             RunKind::Own | RunKind::Sandbox(_) => Some(Attacker::Visitor),
         }

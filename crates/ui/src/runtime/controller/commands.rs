@@ -149,6 +149,8 @@ impl Controller {
             Command::Rules(rules) => self.execute_in_session(SessionCommand::Rules(rules)),
             Command::Undo => self.execute_in_session(SessionCommand::Undo),
             Command::Adopt => self.execute_in_session(SessionCommand::Adopt),
+            Command::OpenKept(id) => self.open_kept(id, ""),
+            Command::DeleteKept(id) => self.session.kept.delete(id),
             Command::StartAnew => self.execute_in_session(SessionCommand::StartFirstBank),
             Command::RetrySaving => self.execute_in_session(SessionCommand::Save),
             Command::Banks(command) => self.execute_in_session(SessionCommand::Banks(command)),

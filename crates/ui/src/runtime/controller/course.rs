@@ -1,7 +1,6 @@
 //! Enters and leaves the lessons of the course. The page holds only their names, so opening one takes
 //! two steps: the controller asks for its text, and the driver comes back with it.
 
-use super::reload::Moves;
 use super::turn::Turn;
 use super::{Controller, Effect, Start};
 use crate::features::lesson::player::Source;
@@ -9,7 +8,6 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::runtime::session::SessionCommand;
-use raftbank_bank::base::Revision;
 use raftbank_scenario::library::{Entry, LIBRARY};
 use raftbank_scenario::{Scenario, TextOrigin, library, to_text};
 
@@ -57,24 +55,6 @@ impl Controller {
                 self.session.run.sticky_banners.push(Banner::NoLesson { lesson });
             }
         }
-    }
-
-    /// Opens the lesson that was on screen before a reload. `name` is its name in the course, if it
-    /// had one.
-    pub(crate) fn reopen_lesson(
-        &mut self,
-        name: &str,
-        text: &str,
-        revision: Option<Revision>,
-        step: usize,
-        moves: Option<Moves>,
-    ) {
-        let origin = revision.map_or(TextOrigin::SharedUnnamed, TextOrigin::Shared);
-        let entry = library::find(name).filter(|entry| text.contains(entry.title));
-        // Whoever has yet to say who they are may not be the student who made the moves.
-        let moves = moves.filter(|_| self.homework.turn != Turn::Undecided);
-        let start = moves.map_or(Start::At(step), |moves| Start::InAttempt(step, moves));
-        self.open_scenario(text, origin, entry.map(Source::Course), start);
     }
 
     /// Returns the entry of the course that a scenario from a link may be a copy of.

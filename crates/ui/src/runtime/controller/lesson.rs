@@ -14,7 +14,7 @@ use crate::features::lesson::challenge_progress::ChallengeProgress;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::auto_speed::Pacer;
-use crate::model::command::LessonCommand;
+use crate::model::command::{LessonCommand, RunId};
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
@@ -39,6 +39,8 @@ pub(crate) struct LessonState {
     pub(super) opened_from: Option<Panel>,
     /// The shown run as a scenario, once the user has asked for it.
     pub(super) run_text: Option<Rc<str>>,
+    /// The run in which a kept attempt at its challenge was last opened, and that attempt.
+    pub(super) tried_attempt: Option<(Option<RunId>, RunId)>,
 }
 
 impl Controller {
@@ -184,13 +186,18 @@ impl Controller {
         player.let_visitor_move(self.screen.display != Display::Lecture);
         // A speed that the user chose outside a lesson does not carry over into it.
         let has_user_speed = self.session.run.script.has_user_speed && self.lesson().is_some();
-        let plays = player.phase() == Phase::Watching || player.is_hands_on();
-        let steps = player.script(at).to_vec();
         self.show_imported(history, RunKind::Lesson(Box::new(player)));
         self.skip_announcements();
+        self.start_lesson(at, has_user_speed);
+    }
+
+    /// Lets the lesson that has just been shown go on from a moment of the viewed branch.
+    pub(super) fn start_lesson(&mut self, at: Moment, has_user_speed: bool) {
+        let Some(player) = self.lesson() else { return };
+        let plays = player.phase() == Phase::Watching || player.is_hands_on();
 
         // The rest of the lesson's actions become the run's script.
-        let script = Script::new(steps, self.branches().viewed().id());
+        let script = Script::new(player.script(at).to_vec(), self.branches().viewed().id());
         self.session.run.script = Script { has_user_speed, is_waiting: !plays, ..script };
 
         // A step waits until it has been read, unless it plays at once or the visitor acts in it.

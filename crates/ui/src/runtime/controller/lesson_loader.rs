@@ -6,7 +6,6 @@
 //! until loading succeeds, so a failed or cancelled load changes nothing.
 
 use super::Controller;
-use super::reload::Moves;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
@@ -14,13 +13,14 @@ use crate::features::sidebar::start::step_index;
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
+use crate::runtime::session::kept::{KeptRun, Repetition};
 use raftbank_scenario::payment_file::Reading;
 use raftbank_scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
     TextOrigin,
 };
+use raftbank_sim::sim::Replay;
 use raftbank_sim::sim::history::{History, Recorder};
-use raftbank_sim::sim::{Replay, Run};
 use std::rc::Rc;
 
 /// The step limit for playing a scenario off screen: a few seconds of work.
@@ -35,10 +35,8 @@ const NEXT_RUN_MS: f64 = 400.0;
 pub(crate) enum Start {
     /// At the step with this index, or else at the end.
     At(usize),
-    /// At the tour's step with this index, in the bank that the visitor had before a reload.
-    InBank(usize, Box<Run>),
-    /// In the challenge at this step, after the moves that the visitor had made before a reload.
-    InAttempt(usize, Moves),
+    /// Where the visitor left it, after their moves.
+    Kept(Box<KeptRun>),
     /// At the first step, with Share open.
     Sharing,
     /// At the step that a link names, if there is such a step.
@@ -60,7 +58,7 @@ impl Start {
     }
 }
 
-/// The current phase of loading a lesson, or a file of payments.
+/// The current phase of loading a lesson, a kept run or a file of payments.
 pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
     Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
@@ -72,18 +70,14 @@ pub(super) enum Loading {
         player: Box<LessonPlayer>,
         to: Moment,
         shown_from_ms: f64,
-        then: Option<AfterReplay>,
+        opens_share: bool,
     },
+    /// Playing a kept run again.
+    Repeating(Box<Repetition>),
     /// Waiting to read a file of payments.
     UnreadPayments(String),
     /// Playing a file of payments.
     Payments(Box<Preparation>, Reading),
-}
-
-/// The part of a [`Start`] that needs the lesson on screen.
-pub(super) enum AfterReplay {
-    Repeat(Moves),
-    Share,
 }
 
 impl Controller {
@@ -148,14 +142,14 @@ impl Controller {
 
     /// Replays a lesson up to a moment, and continues from there.
     pub(super) fn return_to(&mut self, player: LessonPlayer, to: Moment) {
-        self.begin_replay(player, to, 0.0, None);
+        self.begin_replay(player, to, 0.0, false);
         self.continue_loading(BLOCKING_MS);
     }
 
     /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
     /// steps.
     pub(super) fn load_next_run(&mut self, player: LessonPlayer, to: Moment) {
-        self.begin_replay(player, to, self.platform.clock_ms() + NEXT_RUN_MS, None);
+        self.begin_replay(player, to, self.platform.clock_ms() + NEXT_RUN_MS, false);
     }
 
     fn begin_replay(
@@ -163,7 +157,7 @@ impl Controller {
         player: LessonPlayer,
         to: Moment,
         shown_from_ms: f64,
-        then: Option<AfterReplay>,
+        opens_share: bool,
     ) {
         // On the page, the tour (the introductory lesson) goes on in the bank that the visitor has
         // changed. On a projector, it replays its own scenario as any other lesson does.
@@ -173,7 +167,7 @@ impl Controller {
             Ok(replay) => {
                 let replay = Box::new(replay);
                 let player = Box::new(player);
-                let loading = Loading::Replaying { replay, player, to, shown_from_ms, then };
+                let loading = Loading::Replaying { replay, player, to, shown_from_ms, opens_share };
                 self.lessons.loading = Some(loading);
             }
             Err(error) => self.show_notice(&error.to_string()),
@@ -208,6 +202,7 @@ impl Controller {
                     Err(error) => self.report_scenario_error(&text, &error),
                 }
             }
+            Loading::Repeating(repetition) => self.continue_repetition(*repetition),
             Loading::UnreadPayments(text) => self.read_payments(&text),
             Loading::Payments(preparation, reading) => self.continue_payments(preparation, reading),
             Loading::Grading { mut grading, player, submission } => {
@@ -223,19 +218,22 @@ impl Controller {
                     Err(error) => self.report_grading_error(&error),
                 }
             }
-            Loading::Replaying { mut replay, player, to, shown_from_ms, then } => {
+            Loading::Replaying { mut replay, player, to, shown_from_ms, opens_share } => {
                 match replay.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(false) => {
-                        self.lessons.loading =
-                            Some(Loading::Replaying { replay, player, to, shown_from_ms, then })
+                        self.lessons.loading = Some(Loading::Replaying {
+                            replay,
+                            player,
+                            to,
+                            shown_from_ms,
+                            opens_share,
+                        })
                     }
                     Ok(true) => {
                         self.homework.is_lesson_outdated = false;
                         self.show_lesson(replay.into_history(), *player, to);
-                        match then {
-                            Some(AfterReplay::Repeat(moves)) => self.repeat_moves(moves),
-                            Some(AfterReplay::Share) => self.show_panel(Some(Panel::Share)),
-                            None => {}
+                        if opens_share {
+                            self.show_panel(Some(Panel::Share));
                         }
                     }
                     Err(error) => self.show_notice(&error.to_string()),
@@ -256,7 +254,8 @@ impl Controller {
 
         // A link to a step that does not exist opens the first one, and says so.
         let index = match &start {
-            Start::At(index) | Start::InBank(index, _) | Start::InAttempt(index, _) => *index,
+            Start::At(index) => *index,
+            Start::Kept(kept) => kept.lesson().map_or(0, |lesson| lesson.step),
             Start::Linked(step) => step_index(step, lesson.step_count()).unwrap_or_else(|error| {
                 self.show_notice(&error.to_string());
                 0
@@ -269,12 +268,10 @@ impl Controller {
         let mut player = Box::new(LessonPlayer::new(lesson.clone(), source, index));
         player.outline = Scenario::parse(&text).ok().map(|scenario| scenario.outline());
         player.text = text;
-        let mut then = None;
+        let opens_share = matches!(start, Start::Sharing);
         match start {
-            Start::At(_) | Start::Linked(_) => {}
-            Start::InAttempt(_, moves) => then = Some(AfterReplay::Repeat(moves)),
-            Start::Sharing => then = Some(AfterReplay::Share),
-            Start::InBank(_, run) => tour::keep_bank(&mut player, *run),
+            Start::At(_) | Start::Linked(_) | Start::Sharing => {}
+            Start::Kept(kept) => return self.repeat_lesson(*player, *kept),
             Start::Answers(work) => player.handed_in = Some(work),
             Start::Solution(submission, work) => {
                 player.handed_in = work;
@@ -287,7 +284,7 @@ impl Controller {
             }
         }
         let from = player.from();
-        self.begin_replay(*player, from, 0.0, then);
+        self.begin_replay(*player, from, 0.0, opens_share);
         self.continue_loading(BLOCKING_MS);
     }
 
@@ -302,6 +299,7 @@ impl Controller {
             Some(Loading::Preparing { preparation, .. }) => {
                 ("Loading the scenario", preparation.progress())
             }
+            Some(Loading::Repeating(repetition)) => ("Loading the run", repetition.progress()),
             Some(Loading::UnreadPayments(_)) => ("Playing the payments", 0.0),
             Some(Loading::Payments(preparation, _)) => {
                 ("Playing the payments", preparation.progress())

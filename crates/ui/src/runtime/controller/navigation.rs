@@ -4,6 +4,7 @@
 use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
+use crate::model::command::RunId;
 use crate::model::selection::Panel;
 use crate::model::tool::LabStart;
 use crate::platform::address::{self, Display, Tool};
@@ -106,11 +107,11 @@ impl Controller {
     }
 
     /// Closes whatever covers the run, and follows Back, Forward or a new address.
-    pub(crate) fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
+    pub(crate) fn follow_address(&mut self, address: &str, entry: Option<RunId>) -> Route {
         self.cancel_loading();
         self.show_tool(None);
         self.screen.state.panel = None;
-        self.switch(|session| session.follow_address(address, was_visited))
+        self.switch(|session| session.follow_address(address, entry))
     }
 
     pub(crate) fn open_learn(&mut self) {

@@ -74,7 +74,9 @@ impl Room {
             // A key may refer to the server whose menu is open.
             Shortcut(..) => Self { closes_server_menu: false, ..Self::BANK },
             Dismiss(position) => Self { ends_rescue: *position == rescue::POSITION, ..Self::BANK },
-            OpenLesson(_) | Scenario(_) | Import(_) => Self { opens_run: true, ..Self::BANK },
+            OpenLesson(_) | Scenario(_) | Import(_) | OpenKept(_) => {
+                Self { opens_run: true, ..Self::BANK }
+            }
 
             Show(None) | Lab(_) | Change(_) | Grade | LogViewer | Race(_) | AddressChanged
             | Print(_) => Self::ANYWHERE,
@@ -111,6 +113,7 @@ impl Room {
             | CancelLoading
             | Return
             | Adopt
+            | DeleteKept(_)
             | StartAnew
             | RetrySaving
             | Banks(_)

@@ -5,15 +5,13 @@
 //! *slides*, which show a forged block themselves.
 
 use super::Controller;
-use super::lesson_loader::Start;
-use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
+use crate::features::lesson::player::{LessonPlayer, PlaybackRequest};
 use crate::features::lesson::tour;
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Selection;
 use crate::platform::address::Display;
 use raftbank_bank::base::Span;
-use raftbank_scenario::{TextOrigin, library};
-use raftbank_sim::sim::{Action, Run};
+use raftbank_sim::sim::Action;
 use std::rc::Rc;
 
 /// The most virtual time that one press of *Next* skips on the way to a stop.
@@ -106,26 +104,6 @@ impl Controller {
         let from = player.from();
         self.return_to(player, from);
         true
-    }
-
-    /// Returns the visitor's bank in the tour, for a reload.
-    pub(crate) fn tour_bank(&self) -> Option<Run> {
-        let player = self.tour_player()?;
-        if player.is_hands_on() { Some(self.tip().to_run()) } else { tour::kept_bank(player) }
-    }
-
-    /// Opens the tour after a reload. If the run cannot be read, the step says that its bank is new.
-    pub(crate) fn resume_tour(&mut self, text: &str, step: usize, run: &str) {
-        let start = match Run::from_json(run) {
-            Ok(run) => Start::InBank(step, Box::new(run)),
-            Err(_) => Start::At(step),
-        };
-        self.open_scenario(
-            text,
-            TextOrigin::SharedUnnamed,
-            library::find(library::TOUR).map(Source::Course),
-            start,
-        );
     }
 
     /// Shows the forged copy of the chain, if a slide has just ended with one.

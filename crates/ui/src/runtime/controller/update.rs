@@ -16,6 +16,7 @@ impl Controller {
     /// Follows the events since the last call. The driver calls this before it builds the page.
     pub(crate) fn update(&mut self) -> Views {
         self.follow_turn();
+        self.follow_attempts();
         let has_other_views = self.follow_step_view();
         self.sync_lesson_branch();
         self.follow_backup();

@@ -43,6 +43,7 @@ use crate::features::diagram::component::{DIAGRAM_ID, LiveDiagram, OTHER_DIAGRAM
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::Command;
 use crate::platform::address::Display;
+use crate::platform::listener::Listener;
 use crate::platform::{browser, crash_journal};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use raftbank_sim::trace::EventId;
@@ -84,6 +85,8 @@ pub(crate) struct Driver {
     sharing: Option<share::Sharing>,
     /// A counter that identifies each share link being built.
     last_link_ticket: u64,
+    /// The listener of `beforeunload`, while the tab has unsaved moves.
+    unload_guard: Option<Listener>,
 }
 
 impl Runtime {
@@ -112,6 +115,7 @@ impl Runtime {
             lesson_phase: "",
             sharing: None,
             last_link_ticket: 0,
+            unload_guard: None,
         };
         let runtime = Self { driver: Rc::new(RefCell::new(driver)), commands: Rc::default() };
 
@@ -139,7 +143,7 @@ impl Runtime {
         });
         handover::listen(&runtime);
         homework::listen(&runtime);
-        open_run::open_initial_run(&runtime);
+        reload::listen(&runtime);
         runtime
     }
 
@@ -193,6 +197,7 @@ impl Runtime {
             driver.controller.wake();
             driver.dispatch(command, self);
         }
+        driver.guard_unloading(self);
         self.request_frame(driver);
     }
 

@@ -4,17 +4,12 @@
 //! tool. The session reads an address and returns a `Route`, which says what is left to do here.
 
 use super::{Driver, Runtime};
+use crate::model::command::RunId;
 use crate::platform::address::{self, Display, EmbedParts, LinkTarget};
 use crate::platform::browser;
 use crate::runtime::session::Route;
 
 impl Driver {
-    /// Shows the place that the address names when the page loads.
-    pub(super) fn start_at_address(&mut self, runtime: &Runtime) {
-        let route = self.controller.session.start_at(&browser::address());
-        self.take_route(route, runtime);
-    }
-
     /// Shows the place that the address names, after Back, Forward or an edit.
     pub(super) fn address_changed(&mut self, runtime: &Runtime) {
         let address = browser::address();
@@ -25,17 +20,18 @@ impl Driver {
         }
         self.controller.lay_out_for(display);
         self.set_display_class();
-        let route = self.controller.follow_address(&address, browser::was_visited());
+        let route = self.controller.follow_address(&address, browser::entry_id().map(RunId));
         self.take_route(route, runtime);
     }
 
-    fn take_route(&mut self, route: Route, runtime: &Runtime) {
+    pub(super) fn take_route(&mut self, route: Route, runtime: &Runtime) {
         match route {
             Route::Run => {}
             Route::Learn => self.controller.open_learn(),
             Route::Tool(tool) => self.controller.show_tool(Some(tool)),
             Route::Compare => self.controller.compare_address(&browser::address()),
             Route::Load => self.open_address(runtime),
+            Route::Kept(id) => self.controller.open_kept(id, &browser::address()),
             Route::Expired => self.reset_address(),
         }
     }
@@ -47,7 +43,7 @@ impl Driver {
             && let Some(visit) =
                 self.controller.session.record_place(place, browser::address, display)
         {
-            browser::visit(&visit.address, visit.replaces);
+            browser::visit(&visit.address, visit.replaces, visit.run.map(|id| id.0));
         }
     }
 

@@ -1,50 +1,16 @@
 //! Opens runs from links, files and scripts: advances a [`Load`] between the browser's tasks.
 
-use super::{Driver, Runtime, reload};
+use super::{Driver, Runtime};
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
 use crate::model::render_schedule::BLOCKING_MS;
-use crate::platform::address::{Destination, LinkTarget};
-use crate::platform::{browser, crash_journal};
+use crate::platform::browser;
 use crate::runtime::session::{Load, LoadTicket, OpenMode, SessionError};
 use gloo_timers::future::TimeoutFuture;
-use raftbank_input::{Fragment, LinkOptions};
 use raftbank_nakamoto::Settings;
 use raftbank_sim::sim::{Run, RunError};
 use raftbank_text::sentence;
 use wasm_bindgen_futures::spawn_local;
-
-/// Opens the run that the page was loaded for: one saved after a panic, the one in the address, or
-/// the one shown before a reload.
-pub(crate) fn open_initial_run(runtime: &Runtime) {
-    let address = browser::address();
-    let is_reload = browser::was_visited() && reload::has_saved_screen();
-    let resumes = is_reload && LinkOptions::find(&address).solution.is_none();
-    if let Some(run) = crash_journal::take_saved_run() {
-        return open_run(runtime, &run, OpenMode::Import(Origin::Bug), |_| {});
-    }
-    match (LinkTarget::of(&address), Destination::of(&address)) {
-        // A reload resumes the lesson at the same step.
-        (Some(LinkTarget::Lesson(_)), _) if resumes => reload::restore(runtime),
-        (Some(LinkTarget::Run(_) | LinkTarget::Text(..)), _)
-            if resumes && reload::has_saved_lesson() =>
-        {
-            reload::restore(runtime);
-        }
-        (Some(_), _) => {
-            runtime.with(|driver| driver.open_address(runtime));
-        }
-        (None, Destination::Learn) => {}
-        // The address is enough to open Compare, unless a reload has saved the compared run. A
-        // prepared example is always built anew.
-        (None, Destination::Compare(pairs))
-            if !is_reload || Fragment::new(&pairs).has("example") =>
-        {
-            runtime.update(|controller| controller.compare_address(&address));
-        }
-        (None, _) => reload::restore(runtime),
-    }
-}
 
 /// Replays a run in slices, then shows it paused. The work starts in a separate task, so a command
 /// handler may call this while it borrows the driver.

@@ -1,25 +1,21 @@
 //! Carries what was on screen across a reload.
 //!
-//! An imported run or a lesson step is in `sessionStorage`, and only for the duration of the
-//! reload. The user's own bank restarts from its disks, which do not record crashes and partitions.
-//! A note of those is in `localStorage`, so that it also outlasts a closed tab. The disks also lack
-//! the list of *Your attacks*, the faults that the visitor has caused. That is in `sessionStorage`,
-//! so a new visit begins a new list.
+//! The kept runs (`session::kept`) are in `sessionStorage`. If that refuses one with moves, the browser
+//! asks before it unloads the page. The user's own bank restarts from its disks, which do not record
+//! crashes and partitions. A note of those is in `localStorage`, so that it also outlasts a closed tab.
+//! The disks also lack the list of *Your attacks*, the faults that the visitor has caused. That is in
+//! `sessionStorage`, so a new visit begins a new list.
 
 use super::{Driver, Runtime, open_run};
-use crate::features::compare::CompareOptions;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::recovery::{self, Faults};
-use crate::platform::address::{COMPARE, LinkTarget};
-use crate::platform::browser;
-use crate::runtime::controller::SavedScreen;
-use crate::runtime::session::OpenMode;
-use raftbank_input::Fragment;
+use crate::legacy;
+use crate::model::command::RunId;
+use crate::platform::address::Display;
+use crate::platform::{browser, crash_journal, listener};
+use crate::runtime::session::{OpenMode, Route};
 
-const KEY: &str = "raftbank-on-screen";
-
-/// The key of the saved lesson's name in the course. It is empty for any other lesson.
-const LESSON_KEY: &str = "raftbank-lesson-on-screen";
+const RUNS_KEY: &str = "raftbank-runs";
 
 /// The key of the [`Faults`] that the saved bank had when the page was left. It is created when the
 /// page opens and never removed, because `storage::journal` notices deleted data by counting the
@@ -32,8 +28,68 @@ const ATTACKS_KEY: &str = "raftbank-attacks";
 const TURN_KEY: &str = "raftbank-turn";
 
 impl Driver {
-    /// Stores the run that is on screen, unless it is the user's own bank.
-    pub(super) fn save_for_reload(&self) {
+    /// Opens what the page was loaded for: the run before a panic, the one that was on screen, or the
+    /// place in the address.
+    pub(super) fn start_at_address(&mut self, runtime: &Runtime) {
+        self.recall_runs();
+        let address = browser::address();
+        let route = self.controller.start_at(&address, browser::entry_id().map(RunId));
+        let route = self.earlier_screen(&route, &address).map_or(route, Route::Kept);
+        if let Some(run) = crash_journal::take_saved_run() {
+            return open_run(runtime, &run, OpenMode::Import(Origin::Bug), |_| {});
+        }
+        if matches!(route, Route::Run | Route::Tool(_)) {
+            self.report_recovery();
+        }
+        self.take_route(route, runtime);
+    }
+
+    /// Returns the run that an earlier release had on screen, unless the address asks for another.
+    fn earlier_screen(&mut self, route: &Route, address: &str) -> Option<RunId> {
+        let lesson = browser::tab_storage_take(legacy::screen::LESSON_KEY);
+        let screen = browser::tab_storage_take(legacy::screen::KEY)?;
+        let is_reload = match route {
+            Route::Run | Route::Expired => true,
+            Route::Load | Route::Compare => browser::was_visited(),
+            Route::Learn | Route::Tool(_) | Route::Kept(_) => false,
+        };
+        is_reload.then(|| self.controller.recall_screen(&screen, lesson.as_deref(), address))?
+    }
+
+    fn recall_runs(&mut self) {
+        if let Some(json) = browser::tab_storage_get(RUNS_KEY).filter(|_| !self.is_embedded()) {
+            self.controller.session.recall_runs(&json);
+        }
+    }
+
+    /// Stores the kept and the open runs. Returns false if that loses a move.
+    fn store_runs(&mut self) -> bool {
+        let (address, entry) = (browser::address(), browser::entry_id().map(RunId));
+        let write = |json: &str| browser::tab_storage_set(RUNS_KEY, json);
+        self.is_embedded() || self.controller.session.store_runs(&address, entry, write)
+    }
+
+    /// Whether the page is an embed, which shares the tab's storage with others and leaves it alone.
+    fn is_embedded(&self) -> bool {
+        self.controller.screen.display == Display::Embed
+    }
+
+    /// Lets the browser ask before it unloads moves that cannot be stored. The listener is there only
+    /// while it is needed, because it keeps the page out of Firefox's back/forward cache.
+    pub(super) fn guard_unloading(&mut self, runtime: &Runtime) {
+        if !self.controller.session.has_moves() {
+            self.unload_guard = None;
+        } else if self.unload_guard.is_none() {
+            let runtime = runtime.clone();
+            self.unload_guard = Some(listener::listen("beforeunload", move |event| {
+                if runtime.with(Driver::store_runs) == Some(false) {
+                    event.prevent_default();
+                }
+            }));
+        }
+    }
+
+    pub(super) fn save_for_reload(&mut self) {
         self.save_faults();
         if let Some(note) = self.controller.attacks_note() {
             browser::tab_storage_set(ATTACKS_KEY, &note);
@@ -42,16 +98,7 @@ impl Driver {
         if let Some(note) = self.controller.turn_note() {
             browser::tab_storage_set(TURN_KEY, &note);
         }
-        browser::tab_storage_remove(LESSON_KEY);
-        let Some(saved) = self.controller.saved_screen() else {
-            return browser::tab_storage_remove(KEY);
-        };
-        if let Some(name) = self.controller.saved_lesson_name() {
-            browser::tab_storage_set(LESSON_KEY, name);
-        }
-        if let Ok(text) = serde_json::to_string(&saved) {
-            browser::tab_storage_set(KEY, &text);
-        }
+        self.store_runs();
     }
 
     pub(super) fn restore_attacks(&mut self) {
@@ -98,62 +145,14 @@ impl Driver {
                 self.controller.screen.announcement = report.as_str().into();
             }
             self.controller.screen.narrator.recovery = Some(report);
-            self.refresh();
         }
     }
 }
 
-pub(crate) fn has_saved_screen() -> bool {
-    browser::tab_storage_get(KEY).is_some()
-}
-
-pub(super) fn has_saved_lesson() -> bool {
-    browser::tab_storage_get(LESSON_KEY).is_some()
-}
-
-/// Opens the run that was on screen before the reload, or reports the own bank's recovery.
-pub(crate) fn restore(runtime: &Runtime) {
-    let saved = browser::tab_storage_take(KEY);
-    let lesson = browser::tab_storage_take(LESSON_KEY);
-    let Some(saved) = saved.and_then(|text| serde_json::from_str(&text).ok()) else {
-        runtime.with(Driver::report_recovery);
-        return;
-    };
-    match saved {
-        SavedScreen::Run(run) => reopen(runtime, &run, Origin::File),
-        SavedScreen::Payments(run) => reopen(runtime, &run, Origin::Payments),
-        SavedScreen::OwnCopy(run) => reopen(runtime, &run, Origin::OwnCopy),
-        SavedScreen::Sandbox => {
-            runtime.with(|driver| {
-                driver.reset_address();
-                driver.controller.report_lost_sandbox();
-                driver.refresh();
-            });
-        }
-        SavedScreen::LabRun(run) => {
-            open_run::open_run(runtime, &run, OpenMode::Import(Origin::Lab), |_| {});
-        }
-        SavedScreen::Tour(text, step, run) => {
-            runtime.with(|driver| driver.controller.resume_tour(&text, step, &run));
-        }
-        SavedScreen::Lesson(text, step, revision, moves) => {
-            // A page of release 0.4.0 has left the name only in the address.
-            let address = browser::address();
-            let name = match (&lesson, LinkTarget::of(&address)) {
-                (Some(name), _) => name,
-                (None, Some(LinkTarget::Lesson(name))) => name,
-                (None, _) => "",
-            };
-            runtime
-                .with(|driver| driver.controller.reopen_lesson(name, &text, revision, step, moves));
-        }
-    }
-}
-
-/// Opens a run's JSON, in Compare if the address says so.
-fn reopen(runtime: &Runtime, run: &str, origin: Origin) {
-    let address = browser::address();
-    let is_compared = Fragment::of(&address).has(COMPARE);
-    let options = if is_compared { CompareOptions::of(&address).ok() } else { None };
-    open_run::open_compared(runtime, run, origin, options.map(|options| options.settings));
+/// Lets a page that returns from the back/forward cache learn what later pages of its tab have kept.
+pub(super) fn listen(runtime: &Runtime) {
+    let runtime = runtime.clone();
+    browser::listen_forever("pageshow", move || {
+        runtime.with(Driver::recall_runs);
+    });
 }

@@ -26,6 +26,7 @@ impl Session {
                 _ => {}
             }
         }
+        banners.extend(self.kept.offered().filter(|_| self.run.kind.is_own()).map(Banner::Kept));
         banners
     }
 

@@ -121,8 +121,12 @@ impl Session {
         let changes_settings = matches!(action, Action::Load { .. } | Action::Chaos { .. });
         // Undo of a repair returns to the moment before it.
         let unrepaired = action.repaired().map(|_| Box::new(self.run.branches.shown().clone()));
+        let is_saved = self.saves_live_branch() && self.run.branches.is_live_now();
         let run = &mut self.run;
         let branch = run.branches.act(action, &mut run.mirror)?;
+        if !is_saved {
+            run.moved.insert(run.branches.viewed().id());
+        }
         if let Some(before) = unrepaired {
             self.undo = Some(Undo::Repaired(run.branches.viewed().id(), before));
         }
@@ -206,6 +210,9 @@ impl Session {
                 RunKind::Sandbox(sandbox)
             }
         };
+        if change == Change::Replayed && self.run.has_moves() {
+            run.moved.insert(run.branches.live().id());
+        }
         self.undo = Some(Undo::Replaced(self.show_successor(run)));
         None
     }

@@ -14,6 +14,7 @@
 //! - Only Delete deletes a bank that somebody has used. Every other command adds a bank or opens
 //!   one, through the one path in `switch`.
 //! - [`Session::status`] says *Saved* only if a reload opens the branch that is shown.
+//! - A run with unsaved moves of the visitor is `kept` when it leaves the screen.
 //! - A load or a switch belongs to the view that started it, and is cancelled when that view ends
 //!   ([`LoadTicket`]). A slow one therefore never replaces what the user has opened since.
 //!
@@ -26,6 +27,7 @@ mod bank_file;
 mod banks;
 mod banners;
 mod commands;
+pub(crate) mod kept;
 mod load;
 mod names;
 mod navigation;
@@ -54,12 +56,14 @@ pub(crate) use storage::Storage;
 pub(crate) use undo::Undo;
 
 use crate::features::banks::{Entry, NameError, SaveStatus};
+use crate::features::lesson::tour;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::timeline::Speed;
 use crate::model::command::BankId;
 use archive::Archive;
 use banks::{Job, Stray};
+use kept::KeptRuns;
 use navigation::Navigation;
 use raftbank_bank::base::Identity;
 use raftbank_bank::disk::DiskError;
@@ -67,6 +71,7 @@ use raftbank_sim::sim::history::{BranchError, History, MakeLiveError, NAME_MAX, 
 use raftbank_sim::sim::{RunError, WorldError};
 use saver::{Found, Saver};
 use std::collections::VecDeque;
+use std::rc::Rc;
 use switch::{Change, Target};
 
 /// The state of one tab.
@@ -75,6 +80,7 @@ pub(crate) struct Session {
     pub run: OpenRun,
     /// The last change that can be undone.
     pub undo: Option<Undo>,
+    pub kept: KeptRuns,
     /// The user's own bank, while an imported run is shown.
     suspended: Option<Box<OpenRun>>,
     saver: Saver,
@@ -162,6 +168,7 @@ impl Session {
         let mut session = Self {
             run,
             undo: None,
+            kept: KeptRuns::default(),
             suspended: None,
             saver,
             archive: Archive::default(),
@@ -250,14 +257,30 @@ impl Session {
 
     /// Shows an imported run, and suspends the own bank.
     pub(crate) fn show_imported(&mut self, history: History, kind: RunKind) {
+        let mut run = OpenRun { speed: self.speed_for(&kind), kind, ..OpenRun::new(history) };
+
+        // A lesson that plays one of its own steps again stays the same run. That starts the step
+        // afresh, except in the tour, which goes on in the visitor's bank.
+        if let (Some(old), Some(new)) = (self.run.kind.lesson(), run.kind.lesson())
+            && Rc::ptr_eq(old.prepared(), new.prepared())
+        {
+            run.id = self.run.id;
+            if tour::is_tour(new) && self.run.has_moves() {
+                run.moved.insert(run.branches.live().id());
+            }
+        }
+        self.show_import(run);
+    }
+
+    /// Returns the speed at which an imported run of this kind begins.
+    fn speed_for(&self, kind: &RunKind) -> Speed {
         // A speed that the user chose outside a lesson does not carry over into it.
         let is_chosen_in_lesson =
             self.run.script.has_user_speed && self.run.kind.lesson().is_some();
-        let speed = match kind {
+        match kind {
             RunKind::Lesson(_) if !is_chosen_in_lesson => Speed::Auto,
-            _ => self.own_bank().speed,
-        };
-        self.show_import(OpenRun { speed, kind, ..OpenRun::new(history) });
+            _ => self.own_run().speed,
+        }
     }
 
     fn show_import(&mut self, mut run: OpenRun) {
@@ -270,7 +293,6 @@ impl Session {
         let _ = run.branches.rename(run.branches.live().id(), &name);
         let before = self.switch_to(run);
         self.suspended.get_or_insert(before);
-        self.record_import();
     }
 
     /// Returns from an imported run to the own bank.
@@ -330,12 +352,20 @@ impl Session {
 
     /// Shows another run, and returns the previous one. Whatever belongs to that one's view ends: its
     /// loads, its refusals and the offer to undo.
-    fn switch_to(&mut self, run: OpenRun) -> Box<OpenRun> {
+    fn switch_to(&mut self, mut run: OpenRun) -> Box<OpenRun> {
         self.begin_load();
         self.undo = None;
         self.refused = None;
         self.has_switched = true;
+        if !run.kind.is_own() {
+            run.id.get_or_insert_with(|| self.new_run_id());
+        }
         let mut before = std::mem::replace(&mut self.run, run);
+        // The own bank stays open below an imported run, so only a change of bank keeps it.
+        if !before.kind.is_own() {
+            self.keep(&mut before);
+        }
+        self.run.id.into_iter().for_each(|id| self.kept.delete(id));
         before.seeking = None;
         before.forgery = None;
         before.sticky_banners.retain(|banner| !banner.ends_with_its_view());

@@ -2,12 +2,15 @@
 //!
 //! Commands know nothing of the history. After each change the driver reports the [`Place`] that is
 //! shown, and a new place gets a new entry. Back and Forward change the address, and the session
-//! follows it.
+//! follows it. The entry of an imported run names it by its [`RunId`], so it leads back to that very
+//! run, whether that is still open or `kept`.
 
+use super::kept::KeptRun;
 use super::{Session, Undo};
 use crate::features::compare::CompareOptions;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
+use crate::model::command::RunId;
 use crate::platform::address::{self, COMPARE, Destination, Display, LinkTarget, Tool};
 use raftbank_input::Fragment;
 use std::rc::Rc;
@@ -16,10 +19,14 @@ use std::rc::Rc;
 pub(super) struct Navigation {
     /// The place that the current entry stands for.
     place: Place,
-    /// The address of the latest imported run, without its display mode.
-    imported_address: String,
-    /// The address whose run is loading. That run needs no new entry.
-    loading_address: Option<String>,
+    /// The imported run that was shown there.
+    shown: Option<RunId>,
+    /// The run that the current entry names. It differs from the shown one while it loads.
+    entry: Option<RunId>,
+    /// The runs that Back or Forward have left. The next new entry may discard theirs.
+    passed: Vec<RunId>,
+    /// Whether the address's run is loading. That run needs no new entry.
+    is_following: bool,
     /// The only load that may still show its result.
     load: LoadTicket,
 }
@@ -49,6 +56,8 @@ pub(crate) enum Route {
     Tool(Tool),
     /// Load the lesson or the run in the address.
     Load,
+    /// Open the kept run that the entry names.
+    Kept(RunId),
     /// Open the comparison in the address.
     Compare,
     /// Remove the imported run from the address. It had no link, and is gone.
@@ -61,6 +70,7 @@ pub(crate) struct Visit {
     pub address: String,
     /// Whether it replaces the current entry. Otherwise it adds one.
     pub replaces: bool,
+    pub run: Option<RunId>,
 }
 
 impl Session {
@@ -77,46 +87,36 @@ impl Session {
 
     /// Records that a command requested the next imported run, so that it gets an entry of its own.
     pub(crate) fn expect_import(&mut self) {
-        self.navigation.loading_address = None;
+        self.navigation.is_following = false;
     }
 
-    /// Records that an imported run is shown. If an entry named it, Back and Forward can resume it
-    /// there.
-    pub(super) fn record_import(&mut self) {
-        if let Some(address) = &self.navigation.loading_address {
-            self.navigation.imported_address.clone_from(address);
-        }
+    /// Follows the address with which the page was loaded, and the run that its entry names.
+    pub(crate) fn start_at(&mut self, address: &str, entry: Option<RunId>) -> Route {
+        let route = self.follow_address(address, entry);
+        self.kept.unloaded_branch(route == Route::Run).map_or(route, Route::Kept)
     }
 
-    /// Records the address with which the page was loaded. The driver loads the run in it, if any.
-    pub(crate) fn start_at(&mut self, address: &str) -> Route {
-        let destination = Destination::of(address);
-        self.navigation.loading_address =
-            (destination == Destination::Imported).then(|| plain(address));
-        self.take_route(match destination {
-            Destination::Learn => Route::Learn,
-            Destination::Tool(tool) => Route::Tool(tool),
-            Destination::Bank | Destination::Imported | Destination::Compare(_) => Route::Run,
-        })
-    }
-
-    /// Follows Back, Forward or a new address, and cancels whatever is loading. `was_visited`
-    /// distinguishes an entry that the page has shown before from a link that was just opened.
-    pub(crate) fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
+    /// Follows Back, Forward or a new address, and cancels whatever is loading. `entry` is the id in
+    /// an entry that the page has shown before. A link that was just opened has none.
+    pub(crate) fn follow_address(&mut self, address: &str, entry: Option<RunId>) -> Route {
         self.begin_load();
-        let is_known = was_visited && self.navigation.imported_address == plain(address);
-        let route = match Destination::of(address) {
+        let left = self.run.id.filter(|_| !self.run.kind.is_own());
+        let destination = Destination::of(address);
+        let is_new_link = entry.is_none() && destination != Destination::Bank;
+        let entry = entry
+            .filter(|_| matches!(destination, Destination::Imported | Destination::Compare(_)));
+        let route = match destination {
             Destination::Bank => {
                 self.close_imported();
                 Route::Run
             }
             Destination::Learn => Route::Learn,
             Destination::Tool(tool) => Route::Tool(tool),
-            Destination::Imported | Destination::Compare(_)
-                if is_known && self.resume_imported() =>
-            {
+            _ if entry.is_some_and(|id| self.resume_imported(id)) => {
+                self.run.kind.follow_address(address);
                 Route::Run
             }
+            _ if let Some(kept) = entry.and_then(|id| self.kept.get(id)) => Route::Kept(kept.id),
             Destination::Compare(_) => Route::Compare,
             Destination::Imported if LinkTarget::of(address).is_none() => {
                 self.close_imported();
@@ -124,22 +124,41 @@ impl Session {
             }
             Destination::Imported => Route::Load,
         };
-        self.navigation.loading_address = (route == Route::Load).then(|| plain(address));
+        if is_new_link {
+            self.offer_passed_runs();
+        } else {
+            self.navigation.passed.retain(|id| ![left, entry].contains(&Some(*id)));
+            self.navigation.passed.extend(left.filter(|_| left != entry));
+        }
+        self.navigation.entry = entry;
+        self.navigation.is_following = matches!(route, Route::Load | Route::Kept(_));
         self.take_route(route)
     }
 
-    /// Shows the latest imported run again, and returns false if it is gone.
-    fn resume_imported(&mut self) -> bool {
-        !self.run.kind.is_own() || (matches!(self.undo, Some(Undo::Left(_))) && self.undo().is_ok())
+    /// Shows an imported run that is still open, and returns false if it is not.
+    fn resume_imported(&mut self, id: RunId) -> bool {
+        let was_left = matches!(&self.undo, Some(Undo::Left(run)) if run.id == Some(id));
+        self.run.id == Some(id) || (was_left && self.undo().is_ok())
+    }
+
+    /// Offers the runs whose entries a new one may have discarded.
+    fn offer_passed_runs(&mut self) {
+        self.navigation.passed.drain(..).for_each(|id| self.kept.offer(id));
     }
 
     fn take_route(&mut self, route: Route) -> Route {
         self.navigation.place = match &route {
             Route::Learn => Place::Learn,
             Route::Tool(tool) => Place::Tool(tool.clone()),
-            Route::Run | Route::Load | Route::Compare | Route::Expired => self.run_place(),
+            _ => self.run_place(),
         };
+        self.navigation.shown = self.run_at(&self.navigation.place);
         route
+    }
+
+    /// Returns the imported run that is shown at a place.
+    fn run_at(&self, place: &Place) -> Option<RunId> {
+        self.run.id.filter(|_| matches!(place, Place::Imported(_) | Place::Compare(_)))
     }
 
     /// Returns the place of the open run, which is shown unless Learn or a tool covers it.
@@ -161,20 +180,24 @@ impl Session {
         display: Display,
     ) -> Option<Visit> {
         // An embed must not change the history of the page around it.
-        if place == self.navigation.place || display == Display::Embed {
+        let run = self.run_at(&place);
+        let is_same = place == self.navigation.place && run == self.navigation.shown;
+        if is_same || display == Display::Embed {
             return None;
         }
+        self.navigation.shown = run;
         let before = std::mem::replace(&mut self.navigation.place, place.clone());
         let address = address();
         let is_imported = matches!(place, Place::Imported(_));
 
-        // A run that was loaded from the address keeps that address.
-        let is_followed = self.navigation.loading_address.take().is_some() && is_imported;
-        let next =
-            if is_followed { address.clone() } else { self.address_of(&place, &address, display) };
-        if is_imported || matches!(place, Place::Compare(_)) {
-            self.navigation.imported_address = plain(&next);
-        }
+        // A run that was loaded from the address keeps that address, and so does its namesake.
+        let is_followed = std::mem::take(&mut self.navigation.is_following) && is_imported;
+        let is_namesake = matches!(place, Place::Imported(Some(_))) && place == before;
+        let next = if is_followed || is_namesake {
+            address.clone()
+        } else {
+            self.address_of(&place, &address, display)
+        };
 
         // A change within a tool or within Compare replaces the entry, so that Back leaves it.
         let is_edit = match (&before, &place) {
@@ -184,7 +207,15 @@ impl Session {
             (_, Place::Compare(_)) => Fragment::of(&address).has(COMPARE),
             _ => false,
         };
-        Some(Visit { replaces: is_edit || next == address, address: next })
+
+        // The entry of a kept run stays, as the way back to it.
+        let named = std::mem::replace(&mut self.navigation.entry, run);
+        let leads_back = named.and_then(|id| self.kept.get(id)).is_some_and(KeptRun::has_moves);
+        let replaces = is_followed || ((is_edit || next == address) && !leads_back);
+        if !replaces {
+            self.offer_passed_runs();
+        }
+        Some(Visit { replaces, address: next, run })
     }
 
     fn address_of(&self, place: &Place, address: &str, display: Display) -> String {
@@ -207,9 +238,4 @@ impl Session {
         };
         destination.write(address, display)
     }
-}
-
-/// Returns an address without its display mode.
-fn plain(address: &str) -> String {
-    address::with_display(address, Display::Page)
 }

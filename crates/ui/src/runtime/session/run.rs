@@ -12,10 +12,12 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::timeline::auto_speed::{Demand, Pacer};
 use crate::features::timeline::lag::LagMeter;
 use crate::features::timeline::{SPEEDS, Speed};
+use crate::model::command::RunId;
+use crate::model::hand_in::WorkbookId;
 use crate::model::queries::breaches::Breaches;
 use raftbank_bank::audit::Evidence;
 use raftbank_bank::bank::RequestId;
-use raftbank_bank::base::{ServerId, Time};
+use raftbank_bank::base::{ServerId, Set, Time};
 use raftbank_bank::chain::forge::Forgery;
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk};
 use raftbank_scenario::Outcome;
@@ -25,7 +27,13 @@ use std::collections::VecDeque;
 
 /// A run that is open in the tab: the user's own bank, a lesson, or a run from a link or a file.
 pub(crate) struct OpenRun {
+    /// An imported run gets its id when it is shown, and the own bank when it is kept.
+    pub id: Option<RunId>,
     pub branches: Branches,
+    /// The branches with actions of the visitor that no saved bank holds.
+    pub(super) moved: Set<BranchId>,
+    /// The student whose moves those are, once that is known.
+    pub(super) student: Option<WorkbookId>,
     /// Copies the live branch's disks to the browser's storage if this bank is saved, else to memory.
     pub mirror: Mirror<Storage>,
     /// The live branch's entry in the list of banks. It has no id until the run becomes a bank.
@@ -77,7 +85,10 @@ impl OpenRun {
         Self {
             config: world.config().clone(),
             mirror: Mirror::new(Storage::memory(bank::image(world))),
+            id: None,
             branches: Branches::new(history),
+            moved: Set::new(),
+            student: None,
             entry: Entry::default(),
             former_banks: Vec::new(),
             earlier_breaches: Breaches::default(),
@@ -103,6 +114,12 @@ impl OpenRun {
         self.playing = true;
         self.arrival.skips_idle_time = true;
         self
+    }
+
+    /// Whether the run has unsaved actions of the visitor. Those in a sandbox do not count.
+    pub(crate) fn has_moves(&self) -> bool {
+        self.kind.sandbox().is_none()
+            && self.moved.iter().any(|id| self.branches.get(*id).is_some())
     }
 
     /// Returns the world at the end of the live branch.

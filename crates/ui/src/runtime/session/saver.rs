@@ -109,6 +109,7 @@ impl Saver {
         // The bank opens without this update. If the storage is full, its servers will report that.
         let _ = bank::write_records(&mut storage, run.live_world());
         run.mirror = Mirror::new(storage);
+        run.moved.remove(&run.branches.live().id());
     }
 
     /// Gives up the storage until the page is loaded again.

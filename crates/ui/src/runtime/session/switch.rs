@@ -94,7 +94,10 @@ impl Session {
         // The bank that is left goes on in memory, for Undo, and the new one takes over the storage.
         let earlier_undo = self.undo.take();
         self.own_bank().mirror = Mirror::new(Storage::memory(left_image));
-        let left = self.show_target(std::mem::replace(&mut switch.target, Target::Imported))?;
+        let mut left = self.show_target(std::mem::replace(&mut switch.target, Target::Imported))?;
+        if let LeftBank::Run(run) = &mut left {
+            self.keep(run);
+        }
         self.run.entry = entry;
         self.run.mirror = Mirror::new(Storage::memory(image));
         self.saver.attach(&mut self.run);
@@ -213,6 +216,7 @@ impl Session {
                 let left = self.suspended.take().ok_or(SessionError::Cancelled)?;
                 run.branches.make_live(run.branches.viewed().id(), &mut throwaway)?;
                 run.kind = RunKind::Own;
+                run.id = None;
                 run.pauses_at = None;
                 run.inherit_banners(&left);
                 Ok(LeftBank::Run(left))
@@ -303,8 +307,8 @@ impl Session {
     }
 
     fn offer_undo(&mut self, left: LeftBank, fate: Fate, change: Change, earlier: Option<Undo>) {
-        // An unused bank counts as empty only if it has no other branch. Branches are not saved, so
-        // only Undo leads back to them.
+        // An unused bank counts as empty only if it has no other branch. Undo leads back to
+        // its branches.
         let is_empty = fate == Fate::Dropped
             && matches!(&left, LeftBank::Run(run) if run.branches.iter().len() == 1);
         self.undo = match earlier {

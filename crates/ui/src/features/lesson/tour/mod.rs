@@ -33,7 +33,7 @@ use evidence::{forgeable, stranded_leader};
 use progress::Stage;
 use raftbank_bank::disk::Disk;
 use raftbank_scenario::library::TOUR;
-use raftbank_scenario::{Pointer, Target};
+use raftbank_scenario::{Moment, Pointer, Target};
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Mirror, Run, Simulation, World};
 use std::rc::Rc;
@@ -76,6 +76,11 @@ pub(crate) fn enter_branch(player: &mut LessonPlayer, tip: &Simulation) {
     {
         player.tour = Some(TourProgress::begin(*task, tip, None));
     }
+}
+
+/// Returns the moment at which the bank was ready for the visitor's step.
+pub(crate) fn set_up_at(player: &LessonPlayer) -> Option<Moment> {
+    player.tour()?.set_up_at
 }
 
 /// Keeps the visitor's bank while it is not shown: during a reload, or behind the slides.

@@ -7,6 +7,7 @@ use crate::features::chain_strip::hash::ShortHash;
 use crate::model::standing::{Needs, leader, members};
 use crate::text::prose::{block, count_in_words};
 use raftbank_bank::base::{Term, Time};
+use raftbank_scenario::Moment;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventId;
 use raftbank_text::thousands;
@@ -25,6 +26,8 @@ pub(super) enum Stage {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TourProgress {
     pub(super) stage: Stage,
+    /// The moment at which the bank was ready for the step.
+    pub(super) set_up_at: Option<Moment>,
     /// The time from which payments count for the task.
     since: Time,
     /// The leader's term when the step began, or 0 if there was no leader.
@@ -59,6 +62,7 @@ impl TourProgress {
         let world = simulation.world();
         let mut progress = Self {
             stage: Stage::Ready,
+            set_up_at: Some(Moment::of(simulation)),
             since: world.now(),
             term: leader(world, Needs::Role).map(|leader| leader.raft().term()).unwrap_or_default(),
             fork: if task == Task::Heal { Fork::find(simulation, Time::ZERO) } else { None },

@@ -129,6 +129,13 @@ impl Controller {
         self.refresh();
     }
 
+    /// Opens a lesson that a page of release 0.8.0 had on screen.
+    pub(super) fn reopen_lesson(&mut self, name: &str, text: &str, step: usize) {
+        let screen = serde_json::json!({ "Story": [text, step] }).to_string();
+        let id = self.recall_screen(&screen, Some(name), "").unwrap();
+        self.open_kept(id, "");
+    }
+
     pub(super) fn step(&self) -> StepPage {
         self.page().narration.step().expect("a step is shown").clone()
     }

@@ -291,12 +291,20 @@ fn a_reload_passes_over_no_step() {
     tab.reload();
     tab.settle();
     assert_eq!(next_step(&tab), Some(Kind::Payment));
+}
 
-    // The reload has ended the partition, so its fork has to be made again.
-    tab.follow(3);
-    tab.reload();
-    tab.settle();
-    assert_eq!(next_step(&tab), Some(Kind::Partition));
+#[test]
+fn a_reload_after_a_steps_result_repeats_nothing() {
+    for done in 1..=SEQUENCE.len() {
+        let mut tab = Tab::open(signed(3), 7);
+        tab.follow(done as u32);
+        tab.reload();
+        tab.settle();
+        // The reload itself heals the partition.
+        let expected = SEQUENCE[done..].iter().copied().find(|kind| *kind != Kind::Heal);
+        let next = tab.controller.page().attacks.unwrap().next.clone().unwrap();
+        assert_eq!(next.step, expected, "after step {done}");
+    }
 }
 
 #[test]

@@ -204,7 +204,7 @@ fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
     controller.press(LessonCommand::Answer(0));
 
     let mut controller = browser.come_back();
-    controller.reopen_lesson("", OWN, None, 0, None);
+    controller.reopen_lesson("", OWN, 0);
     controller.take_steps(1);
     let source = LessonSource::Text(OWN.to_owned());
     let unsolved = LessonWork::new(source, &prepared(OWN), vec![Some(0)], None);
@@ -213,7 +213,7 @@ fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
 
     let mut controller = browser.come_back();
     assert!(controller.has_homework());
-    controller.reopen_lesson("", OWN, None, 1, None);
+    controller.reopen_lesson("", OWN, 1);
     let lessons = controller.handed_in();
     assert!(lessons.len() == 1 && is_solved(OWN, &lessons[0]));
 }
@@ -235,7 +235,7 @@ fn a_reworded_lesson_keeps_its_first_answer_and_is_listed_once() {
 fn a_lesson_is_the_courses_after_a_reload_or_as_a_copy_but_not_as_a_variant() {
     let terms = Source::Course(library::find(TERMS).unwrap());
     let mut controller = open();
-    controller.reopen_lesson(TERMS, text(TERMS), None, QUESTION, None);
+    controller.reopen_lesson(TERMS, text(TERMS), QUESTION);
     assert_eq!(*controller.player().source(), terms);
     controller.open_copy(
         text(TERMS),

@@ -10,6 +10,7 @@ mod demonstration;
 mod guide;
 mod homework;
 mod interruption;
+mod kept;
 mod lessons;
 mod logs;
 mod playback;

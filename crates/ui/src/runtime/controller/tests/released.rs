@@ -1,14 +1,14 @@
 //! Tests of the profile, the tabs, the receipts and the lesson that release 0.9.0 stored.
 
 use super::browser::{Browser, act};
-use super::tab::{Tab, signed};
+use super::tab::{Tab, TabHistory, signed};
 use crate::features::clients::Account;
 use crate::features::logs::RowPart;
 use crate::features::sidebar::{receipt, recovery};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::workspace::Tab as WorkspaceTab;
 use crate::platform::address::{Display, LinkTarget};
-use crate::runtime::controller::{Controller, SavedScreen, Start};
+use crate::runtime::controller::{Controller, Start};
 use crate::runtime::session::tests::browser::{Site, released};
 use raftbank_bank::base::{Index, Revision, ServerId, Term, Time};
 use raftbank_scenario::{Scenario, Target, TextOrigin};
@@ -38,7 +38,7 @@ fn open_profile() -> Tab {
     let (site, browser) = (Site::left_by(RELEASE), Browser::default());
     browser.preferences.replace(serde_json::from_str(&sample("localStorage.json")).unwrap());
     let controller = Controller::new(site.open(), Display::Page, Box::new(browser.clone()));
-    Tab { site, browser, controller, has_opened_lesson: false }
+    Tab { site, browser, controller, has_opened_lesson: false, history: TabHistory::default() }
 }
 
 #[test]
@@ -85,10 +85,12 @@ fn a_tab_keeps_its_attacks_its_step_and_the_last_reply() {
 fn a_tab_keeps_the_moves_of_a_challenge_unless_they_may_be_another_students() {
     const FILE: &str = "tabs/challenge.json";
     let reopen = |tab: &mut Tab| {
-        let saved = serde_json::from_str(&stored(FILE, "raftbank-on-screen")).unwrap();
-        let SavedScreen::Lesson(text, step, revision, moves) = saved else { panic!("no lesson") };
-        assert_eq!((&text, revision), (&sample("challenge.txt"), Some(Revision(8))));
-        tab.controller.reopen_lesson("", &text, revision, step, moves);
+        let screen = stored(FILE, "raftbank-on-screen");
+        let id = tab.controller.recall_screen(&screen, Some(""), "").unwrap();
+        tab.controller.open_kept(id, "");
+        let player = tab.controller.player();
+        assert_eq!(*player.text, sample("challenge.txt"));
+        assert_eq!(player.prepared().revision(), Revision(8));
         tab.frame(0.0);
     };
     let has_moves = |tab: &Tab| {

@@ -4,13 +4,16 @@ use super::browser::Browser;
 use super::sight::View;
 use crate::features::attacks::Ending;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::Command;
-use crate::platform::address::Display;
-use crate::runtime::controller::{Controller, Effect, SavedScreen, Sidebar};
+use crate::model::command::{Command, RunId};
+use crate::platform::address::{Display, LinkTarget};
+use crate::runtime::controller::{Controller, Effect, Sidebar};
 use crate::runtime::session::tests::browser::{Site, small_config};
-use crate::runtime::session::{Load, OpenMode, Output};
+use crate::runtime::session::{Load, OpenMode, Output, Route};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Config, Run, World};
+use std::cell::RefCell;
+
+const HOME: &str = "https://example.org/";
 
 /// The virtual time that passes in a real millisecond. That is about Auto speed.
 const US_PER_REAL_MS: f64 = 100.0;
@@ -24,6 +27,36 @@ pub(super) struct Tab {
     pub browser: Browser,
     pub controller: Controller,
     pub has_opened_lesson: bool,
+    pub history: TabHistory,
+}
+
+/// The browser's history, and the runs behind the links that were opened.
+#[derive(Default)]
+pub(super) struct TabHistory {
+    /// The entries before and after the current one, the nearest last.
+    pub behind: Vec<Entry>,
+    pub ahead: Vec<Entry>,
+    pub current: Entry,
+    links: Vec<String>,
+}
+
+#[derive(Clone)]
+pub(super) struct Entry {
+    pub address: String,
+    pub run: Option<RunId>,
+}
+
+impl Default for Entry {
+    fn default() -> Self {
+        Self { address: HOME.to_owned(), run: None }
+    }
+}
+
+impl TabHistory {
+    fn push(&mut self, entry: Entry) {
+        self.behind.push(std::mem::replace(&mut self.current, entry));
+        self.ahead.clear();
+    }
 }
 
 /// Returns the settings of a bank that has the rules of the page's first, and is quick to simulate.
@@ -45,7 +78,8 @@ impl Tab {
     pub(super) fn open_on(site: Site) -> Self {
         let browser = Browser::default();
         let controller = Controller::new(site.open(), Display::Page, Box::new(browser.clone()));
-        let mut tab = Self { site, browser, controller, has_opened_lesson: false };
+        let history = TabHistory::default();
+        let mut tab = Self { site, browser, controller, has_opened_lesson: false, history };
         tab.controller.skip_to_first_election();
         tab.drive();
         tab
@@ -118,6 +152,7 @@ impl Tab {
     }
 
     pub(super) fn visit_again(&mut self) {
+        self.history = TabHistory::default();
         self.controller = self.load_page();
         self.controller.skip_to_first_election();
         self.drive();
@@ -128,29 +163,82 @@ impl Tab {
     }
 
     pub(super) fn reload(&mut self) {
+        self.record_place();
         let note = self.controller.attacks_note().unwrap_or_default();
         let turn = self.controller.turn_note().unwrap_or_default();
-        let saved = self.controller.saved_screen();
-        let lesson = self.controller.saved_lesson_name().unwrap_or_default();
+        let Entry { address, run } = self.history.current.clone();
+        let stored = RefCell::new(String::new());
+        self.controller.session.store_runs(&address, run, |json| {
+            stored.replace(json.to_owned());
+            true
+        });
         self.controller = self.load_page();
         self.controller.restore_attacks(&note);
         self.controller.resume_turn(&turn);
         self.controller.skip_to_first_election();
-        match saved {
-            Some(SavedScreen::Run(run)) => self.import(&run, Origin::File),
-            Some(SavedScreen::Payments(run)) => self.import(&run, Origin::Payments),
-            Some(SavedScreen::LabRun(run)) => self.import(&run, Origin::Lab),
-            Some(SavedScreen::OwnCopy(run)) => self.import(&run, Origin::OwnCopy),
-            Some(SavedScreen::Tour(text, step, run)) => {
-                self.controller.resume_tour(&text, step, &run)
-            }
-            Some(SavedScreen::Lesson(text, step, revision, moves)) => {
-                self.controller.reopen_lesson(lesson, &text, revision, step, moves)
-            }
-            Some(SavedScreen::Sandbox) => self.controller.report_lost_sandbox(),
-            None => {}
+        self.controller.session.recall_runs(&stored.take());
+        let route = self.controller.start_at(&address, run);
+        self.take_route(route);
+    }
+
+    /// Presses the browser's Back, and returns false if that would leave the site.
+    pub(super) fn go_back(&mut self) -> bool {
+        let Some(entry) = self.history.behind.pop() else { return false };
+        self.history.ahead.push(std::mem::replace(&mut self.history.current, entry));
+        self.follow_address();
+        true
+    }
+
+    pub(super) fn go_forward(&mut self) -> bool {
+        let Some(entry) = self.history.ahead.pop() else { return false };
+        self.history.behind.push(std::mem::replace(&mut self.history.current, entry));
+        self.follow_address();
+        true
+    }
+
+    /// Opens a link to a run in this tab.
+    pub(super) fn open_link(&mut self, run: &Run) {
+        let address = format!("{HOME}#run={}", self.history.links.len());
+        self.history.links.push(run.to_json());
+        self.history.push(Entry { address, run: None });
+        self.follow_address();
+    }
+
+    fn follow_address(&mut self) {
+        let Entry { address, run } = &self.history.current;
+        let route = self.controller.follow_address(address, *run);
+        self.take_route(route);
+    }
+
+    fn take_route(&mut self, route: Route) {
+        let address = self.history.current.address.clone();
+        match route {
+            Route::Run => {}
+            Route::Learn => self.controller.open_learn(),
+            Route::Tool(tool) => self.controller.show_tool(Some(tool)),
+            Route::Compare => self.controller.compare_address(&address),
+            Route::Kept(id) => self.controller.open_kept(id, &address),
+            Route::Expired => self.history.current = Entry::default(),
+            Route::Load => match LinkTarget::of(&address).unwrap() {
+                LinkTarget::Lesson(name) => self.controller.open_lesson(name, 0),
+                LinkTarget::Run(code) | LinkTarget::Text(code, _) => {
+                    let run = self.history.links[code.parse::<usize>().unwrap()].clone();
+                    self.import(&run, Origin::Link);
+                }
+            },
         }
         self.drive();
+    }
+
+    fn record_place(&mut self) {
+        let (address, display) = (&self.history.current.address, self.controller.screen.display);
+        let Some(place) = self.controller.place() else { return };
+        if let Some(visit) =
+            self.controller.session.record_place(place, || address.clone(), display)
+        {
+            let entry = Entry { address: visit.address, run: visit.run };
+            if visit.replaces { self.history.current = entry } else { self.history.push(entry) }
+        }
     }
 
     /// Carries out the controller's effects and the session's requests, as the driver does.
@@ -175,6 +263,7 @@ impl Tab {
         }
         self.site.take_snapshots();
         self.controller.refresh();
+        self.record_place();
     }
 
     pub(super) fn import(&mut self, run: &str, origin: Origin) {

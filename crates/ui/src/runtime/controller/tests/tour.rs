@@ -178,18 +178,13 @@ fn elections_that_nobody_can_win_have_no_stops() {
 }
 
 #[test]
-fn back_and_a_reload_at_a_stop_begin_the_election_again() {
+fn back_at_a_stop_begins_the_election_again() {
     let mut controller = at_timeout(50);
-    let mut reloaded = open();
-    let bank = controller.tour_bank().unwrap().to_json();
-    reloaded.resume_tour(library::find(TOUR).unwrap().text(), ELECTION, &bank);
     controller.send(Command::Lesson(LessonCommand::Back));
-    for mut controller in [controller, reloaded] {
-        assert_eq!(report(&mut controller), "The tour restarted S1.");
-        let crash = controller.step().tour.prompt.clone().unwrap().command;
-        controller.send(crash);
-        assert_eq!(next_stop(&mut controller), TIMEOUT);
-    }
+    assert_eq!(report(&mut controller), "The tour restarted S1.");
+    let crash = controller.step().tour.prompt.clone().unwrap().command;
+    controller.send(crash);
+    assert_eq!(next_stop(&mut controller), TIMEOUT);
 }
 
 #[test]

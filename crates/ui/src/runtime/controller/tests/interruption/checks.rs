@@ -105,7 +105,7 @@ const CLAIMS: [Claim; 6] = [
     ("has_lost: false", |tab| Loss::all(tab.controller.simulation()).is_empty()),
     ("An unsaved", |tab| !tab.controller.session.status().is_saved()),
     ("back at your own bank", |tab| tab.controller.session.run.kind.is_own()),
-    // This visitor opens nobody else's run, except for a lesson's.
+    // This visitor opens nobody else's run, except for a lesson's or a link's.
     ("Somebody ", |tab| tab.has_opened_lesson),
 ];
 

@@ -3,11 +3,13 @@
 //! A *flow* is something that takes several steps, such as an attack or the tour. An *interruption*
 //! is anything else that a visitor may do meanwhile. Both are `tables` of [`Move`]s. A case plays a
 //! flow up to a step, interrupts it, lets the page settle, and plays as much of the rest as is still
-//! on offer. The `checks` run after each move, and know nothing of a particular flow.
+//! on offer. The `checks` run after each move, and know nothing of a particular flow. At the end,
+//! every unsaved action must still be within reach (`moves`).
 //!
 //! The default tier takes a fixed sample of the cases, and `--all` takes every one.
 
 mod checks;
+mod moves;
 mod tables;
 mod visitor;
 

@@ -73,6 +73,8 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("switching banks", PAID, &[START_AGAIN, PAY, Settle, Do("open the other bank", other_bank)]),
     flow("the signatures", &[UpTo(Kind::RuleOff)], &[Press("Show the proved"), Press("Check the signatures")]),
     flow("two branches", &[Settle, PAY, Settle, Do("seek", seek), PAY], &[Do("compare the branches", side_by_side), Press("Close")]),
+    flow("moves in a branch", PAID, &[Do("seek", seek), PAY, Press("Partition")]),
+    flow("moves in a shared run", &[Settle, OpenLink], &[Do("crash a follower", |tab| from_menu(tab, "Crash")), PAY]),
     flow("tampering beside a branch", &[Settle, PAY, Settle, Wait(20), Do("seek", seek), PAY, Do("compare the branches", side_by_side)], &[TAMPER]),
     flow("the double spend", &[], &[COMPARE, Press("Go on")]),
     flow("comparing the own bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),
@@ -113,6 +115,9 @@ pub(super) const INTERRUPTIONS: &[Move] = &[
     SEARCH,
     START_AGAIN,
     Reload,
+    GoBack,
+    OpenLink,
+    DROP_PAYMENTS,
 ];
 
 const NEXT: Move = Press("Next");
@@ -142,7 +147,7 @@ const RECEIPT: Move = Do("drop a receipt", |tab| {
 });
 
 const DROP_PAYMENTS: Move = Do("drop payments", |tab| {
-    tab.controller.session.run.kind.is_own().then(|| Command::Import("A B 5".to_owned()))
+    (!tab.controller.session.run.kind.is_payments()).then(|| Command::Import("A B 5".to_owned()))
 });
 
 const SEARCH: Move = Do("find a failure", |tab| {

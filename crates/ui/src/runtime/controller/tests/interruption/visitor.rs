@@ -2,6 +2,7 @@
 
 use super::super::tab::{Tab, signed};
 use super::checks::{self, Memory};
+use super::moves::Moves;
 use super::tables::Flow;
 use crate::features::attacks::{Kind, SEQUENCE};
 use crate::model::command::Command;
@@ -25,6 +26,10 @@ pub(super) enum Move {
     Wait(u32),
     Settle,
     Reload,
+    /// Presses the browser's Back.
+    GoBack,
+    /// Opens a link to a copy of the own bank.
+    OpenLink,
     /// Closes the tab, and opens another.
     NewVisit,
     /// Lets the page learn that there is a newer version of it.
@@ -41,6 +46,8 @@ impl fmt::Display for Move {
             Self::Again => f.write_str("press again"),
             Self::Wait(_) | Self::Settle => f.write_str("wait"),
             Self::Reload => f.write_str("reload"),
+            Self::GoBack => f.write_str("go back"),
+            Self::OpenLink => f.write_str("open a link"),
             Self::NewVisit => f.write_str("a new visit"),
             Self::NewVersion => f.write_str("a new version"),
         }
@@ -50,6 +57,7 @@ impl fmt::Display for Move {
 pub(super) struct Visitor {
     pub tab: Tab,
     memory: Memory,
+    moves: Moves,
     /// The last move's command.
     last_press: Option<Command>,
     is_rehearsing: bool,
@@ -61,6 +69,7 @@ impl Visitor {
         Self {
             tab,
             memory: Memory::default(),
+            moves: Moves::default(),
             last_press: None,
             is_rehearsing: false,
             faults: Vec::new(),
@@ -89,6 +98,7 @@ impl Visitor {
             return false;
         }
         self.memory.note_payments(&self.tab);
+        self.moves.forget_saved(&self.tab);
         if !self.is_rehearsing {
             let view = self.tab.view();
             self.faults.extend(checks::sentences(&self.tab, &view).err());
@@ -104,6 +114,7 @@ impl Visitor {
         self.make(Move::Settle);
         self.faults.extend(checks::stored(&self.tab, &self.memory).err());
         self.faults.extend(checks::marks(&self.tab, &self.memory).err());
+        self.faults.extend(self.moves.find_all(&mut self.tab).err());
         self.faults
     }
 
@@ -128,7 +139,16 @@ impl Visitor {
             Move::Wait(ticks) => self.tab.wait(ticks),
             Move::Settle => self.tab.settle(),
             Move::Reload => self.tab.reload(),
-            Move::NewVisit => self.tab.visit_again(),
+            Move::GoBack => self.tab.go_back().then_some(())?,
+            Move::OpenLink => {
+                self.tab.has_opened_lesson = true;
+                self.tab
+                    .open_link(&self.tab.controller.session.own_run().branches.shown().to_run());
+            }
+            Move::NewVisit => {
+                self.moves = Moves::default();
+                self.tab.visit_again();
+            }
             Move::NewVersion => self.tab.send(Command::OfferNewVersion),
         }
         Some(())
@@ -139,6 +159,7 @@ impl Visitor {
         self.memory.note_press(&self.tab, &command);
         self.tab.send(command.clone());
         self.memory.note_owner(&self.tab);
+        self.moves.note_press(&self.tab, &command);
         if !self.is_rehearsing {
             let after = self.tab.view();
             self.faults.extend(checks::response(&self.tab, &command, &before, &after).err());

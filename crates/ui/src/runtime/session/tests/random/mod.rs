@@ -7,7 +7,7 @@ mod forgery;
 use super::browser::{Contents, QUOTA, Site, pay, small_bank, small_config, step_back};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::BanksCommand;
+use crate::model::command::{BanksCommand, RunId};
 use crate::platform::address::Display;
 use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{
@@ -145,7 +145,7 @@ struct Tab {
     site: Site,
     session: Session,
     /// The browser's history, and the index of the current entry.
-    addresses: Vec<String>,
+    addresses: Vec<(String, Option<RunId>)>,
     position: usize,
     /// The load that is under way, and whether its view has ended.
     load: Option<(Load, bool)>,
@@ -193,7 +193,7 @@ impl Tab {
             session: site.open(),
             flushed: site.contents().local,
             site,
-            addresses: vec![HOME.to_owned()],
+            addresses: vec![(HOME.to_owned(), None)],
             position: 0,
             load: None,
             request: None,
@@ -267,16 +267,16 @@ impl Tab {
                 self.end_view();
             }
             Step::OpenLink => {
-                self.push_address(format!("{HOME}#run={}", self.last_amount));
-                self.follow_address(false);
+                self.push_address(format!("{HOME}#run={}", self.last_amount), None);
+                self.follow_address();
             }
             Step::Back if self.position > 0 => {
                 self.position -= 1;
-                self.follow_address(true);
+                self.follow_address();
             }
             Step::Forward if self.position + 1 < self.addresses.len() => {
                 self.position += 1;
-                self.follow_address(true);
+                self.follow_address();
             }
             Step::Dismiss => drop(self.session.dismiss(0)),
             Step::Reload => self.reload(),
@@ -429,10 +429,13 @@ impl Tab {
                 Output::Failed(_) | Output::Refused => {}
             }
         }
-        let (place, address) = (self.session.run_place(), || self.addresses[self.position].clone());
+        let (place, address) =
+            (self.session.run_place(), || self.addresses[self.position].0.clone());
         match self.session.record_place(place, address, Display::Page) {
-            Some(visit) if visit.replaces => self.addresses[self.position] = visit.address,
-            Some(visit) => self.push_address(visit.address),
+            Some(visit) if visit.replaces => {
+                self.addresses[self.position] = (visit.address, visit.run)
+            }
+            Some(visit) => self.push_address(visit.address, visit.run),
             None => {}
         }
     }
@@ -450,24 +453,25 @@ impl Tab {
         self.session = self.site.open_with(Access::Write(Storage::new(self.site.clone())));
         self.load = None;
         self.wants_other_bank = true;
-        self.push_address(HOME.to_owned());
-        self.session.start_at(HOME);
+        self.push_address(HOME.to_owned(), None);
+        self.session.start_at(HOME, None);
     }
 
-    fn push_address(&mut self, address: String) {
+    fn push_address(&mut self, address: String, run: Option<RunId>) {
         self.addresses.truncate(self.position + 1);
-        self.addresses.push(address);
+        self.addresses.push((address, run));
         self.position += 1;
     }
 
-    fn follow_address(&mut self, was_visited: bool) {
+    fn follow_address(&mut self) {
         self.end_view();
-        match self.session.follow_address(&self.addresses[self.position], was_visited) {
+        let (address, run) = &self.addresses[self.position];
+        match self.session.follow_address(address, *run) {
             Route::Load => {
                 self.session.take_switch();
                 self.begin_load(OpenMode::Import(Origin::Link));
             }
-            Route::Expired => self.addresses[self.position] = HOME.to_owned(),
+            Route::Expired => self.addresses[self.position] = (HOME.to_owned(), None),
             _ => {}
         }
     }
