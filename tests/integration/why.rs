@@ -10,7 +10,7 @@ mod sentences;
 
 use raftbank::bank::RequestId;
 use raftbank::base::random::stream;
-use raftbank::base::{Hash, Index, Membership, Rule, Rules, ServerId, Set, Span};
+use raftbank::base::{Hash, Index, Rule, Rules, ServerId, Set, Span};
 use raftbank::client::Status;
 use raftbank::disk::layout::ServerKey;
 use raftbank::raft::Role;
@@ -18,7 +18,7 @@ use raftbank::scenario::{Scenario, play_exactly};
 use raftbank::server::Fact;
 use raftbank::sim::{Action, Node, Simulation, World, swarm};
 use raftbank::trace::{DiskRecord, Event, EventId, EventKind, Trace};
-use raftbank::why::{Answer, Claim, Question, Reason, Remedy, answer};
+use raftbank::why::{Answer, Claim, Fix, Question, Reason, Remedy, answer};
 use rand::RngExt;
 use test_effort::{effort, on_all_cores};
 
@@ -240,16 +240,7 @@ fn knows_committed(world: &World, height: Index, hash: Hash) -> bool {
 
 /// Finds the voters that hold a block, independently of `why`, by reading their disks.
 fn holders(world: &World, height: Index, hash: Hash) -> Set<ServerId> {
-    // The voters are those of the leader of the highest term, or else of the most up-to-date log.
-    let latest = world.leaders().map(|server| server.raft().term()).max();
-    let servers = || world.nodes().filter_map(|(_, node)| node.server());
-    let top = servers().map(|server| server.raft().term()).max();
-    let leader =
-        world.leaders().find(|server| Some(server.raft().term()) == latest && latest == top);
-    let complete = servers().max_by_key(|server| server.raft().log().last());
-    let members = leader.or(complete).map(|server| server.raft().membership().clone());
-    let initial_members = || Membership::of(ServerId::first(world.config().members()));
-    let members = members.unwrap_or_else(initial_members);
+    let members = world.view().members().expect("a world knows its members").clone();
     let holds = |image: &raftbank::disk::Image| {
         let block = image.get(format!("block/{height}").as_str());
         let hash_in = |text: &str| {
@@ -282,17 +273,19 @@ fn unsupported_reason(trace: &Trace, reason: &Reason) -> Option<String> {
 
 /// Returns why a remedy cannot be applied or does not help, if so.
 fn useless_remedy(world: &World, remedy: &Remedy) -> Option<String> {
+    // The page's tests try the remedies that take another run.
+    let Fix::Act(action) = &remedy.fix else { return None };
     let mut after = world.clone();
-    for action in &remedy.actions {
-        if let Err(error) = after.act(action.clone()) {
-            return Some(error.to_string());
-        }
+    if let Err(error) = after.act(action.clone()) {
+        return Some(error.to_string());
     }
     let channel = world.channel();
-    let helps = match remedy.actions.last()? {
+    let helps = match action {
         Action::Heal => channel.groups().is_some() || channel.cuts().next().is_some(),
         Action::Restart { server } => after.server(*server).is_some(),
         Action::Resume { server } => after.node(*server).is_some_and(|node| !node.is_paused()),
+        Action::Crash { server } => !world.view().is_member(*server),
+        Action::Members { membership } => membership.all().any(|id| !world.view().is_member(id)),
         action => action.repaired().is_some_and(|server| {
             after.server(server).is_some() || after.repair_stage(server).is_some()
         }),

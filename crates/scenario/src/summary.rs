@@ -93,7 +93,7 @@ fn difference(
     if applied == *bank && server.tip().height() == bank.height {
         return None;
     }
-    let how = if server.raft().membership().contains(id) { "differs" } else { "is not a member" };
+    let how = if world.view().is_member(id) { "differs" } else { "is not a member" };
     let mut blocks = chain(server, bank, hash_at);
     if applied.height < server.tip().height().min(bank.height) {
         blocks += &format!(", but has applied only those up to {}", applied.height);

@@ -1,14 +1,14 @@
-//! The types that make up an answer: headline, claim, reasons, request path and remedies.
+//! The types that make up an answer: headline, claim, reasons and request path.
 //!
 //! An [`Answer`] is one sentence with a tree of [`Reason`]s below it. Each reason cites the trace
 //! events that prove it, its *moments*. The other modules build answers without regard to
 //! repetition, and `Answer::normalize` merges and tidies them at the end. For a request, an answer
 //! also has its *path*: the places in which the request has spent time, each a [`Leg`].
 
+use super::Remedy;
 use super::words::took;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Hash, Index, Rule, ServerId, Set, Span, Term};
-use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventId, Trace};
 use raftbank_text::list;
 use serde::Serialize;
@@ -29,16 +29,6 @@ pub struct Answer {
     pub remedies: Vec<Remedy>,
     /// A note on evidence that is missing because the trace has discarded old events.
     pub forgotten: Option<String>,
-}
-
-/// A suggested fix that can be applied now.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(into = "String")]
-pub struct Remedy {
-    /// An instruction: `Restart S2.`
-    pub text: String,
-    /// The actions that apply the fix, in order.
-    pub actions: Vec<Action>,
 }
 
 /// The machine-readable claim of an answer, which tests and programs can check.
@@ -132,6 +122,9 @@ pub struct Reason {
     template: Option<MergeTemplate>,
     #[serde(skip)]
     extension: Option<Extension>,
+    /// Whether it names a [`Hindrance`](super::Hindrance).
+    #[serde(skip)]
+    pub is_hindrance: bool,
 }
 
 /// The mark of a reason that names an extension of Raft.
@@ -289,26 +282,6 @@ impl Answer {
     }
 }
 
-impl Remedy {
-    pub(super) fn new(text: impl Into<String>, action: Action) -> Self {
-        Self { text: text.into(), actions: vec![action] }
-    }
-
-    pub(super) fn restart(server: ServerId) -> Self {
-        Self::new(format!("Restart {server}."), Action::Restart { server })
-    }
-
-    pub(super) fn resume(server: ServerId) -> Self {
-        Self::new(format!("Resume {server}."), Action::Resume { server })
-    }
-}
-
-impl From<Remedy> for String {
-    fn from(remedy: Remedy) -> Self {
-        remedy.text
-    }
-}
-
 impl Reason {
     /// Whether the reason names an extension of Raft that the paper's Figure 2 lacks. Such reasons
     /// are the last of [`Answer::reasons`].
@@ -323,7 +296,11 @@ impl Reason {
 
     pub(super) fn new(text: impl Into<String>) -> Self {
         let text = text.into();
-        Self { text, moments: Vec::new(), because: Vec::new(), template: None, extension: None }
+        Self { text, moments: Vec::new(), because: Vec::new(), template: None, extension: None, is_hindrance: false }
+    }
+
+    pub(super) fn naming_hindrance(self) -> Self {
+        Self { is_hindrance: true, ..self }
     }
 
     /// Marks the reason as naming an extension, which `rule` switches off.

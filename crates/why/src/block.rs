@@ -187,7 +187,7 @@ fn leaderless(context: &ExplainContext<'_>, block: &Block) -> Answer {
     let status = commit_status(context, block);
     let headline = format!("Block {height} {status}: only a leader commits, and there is none.");
     let members = context.members();
-    let (now, reasons) = leader::election_status(context, &members);
+    let (now, reasons) = leader::election_status(context);
     let holders = on_disks(context, &members, block);
     Answer::new(headline, claim(block, have))
         .because([

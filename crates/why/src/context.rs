@@ -195,7 +195,7 @@ impl<'a> ExplainContext<'a> {
         self.server(self.view.leader()?.id)
     }
 
-    /// Returns the leader's membership, or else that of the most up-to-date server that is up.
+    /// Returns the membership by which the cluster counts.
     pub(crate) fn members(&self) -> Membership {
         self.view.members().expect("a world knows its members").clone()
     }

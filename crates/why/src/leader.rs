@@ -12,7 +12,6 @@ use super::{Answer, Claim, Reason, Remedy, damage, extension, handover, lag, ser
 use raftbank_bank::base::{Membership, Rule, ServerId, Set, Term};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::Role;
-use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventKind};
 use raftbank_text::{list, plural};
 use raftbank_view::{Obstacle, Tally};
@@ -99,7 +98,7 @@ pub(crate) fn superseded(context: &ExplainContext<'_>, server: &Server) -> Optio
 fn without_leader(context: &ExplainContext<'_>) -> Answer {
     let members = context.members();
     let mut reasons: Vec<Reason> = last_leader(context).into_iter().collect();
-    let (headline, more) = election_status(context, &members);
+    let (headline, more) = election_status(context);
     reasons.extend(more);
     reasons.extend(extension::last_stepped_down(context));
     // A *connected* voter is running, and reaches a quorum of servers that may vote for it.
@@ -112,11 +111,8 @@ fn without_leader(context: &ExplainContext<'_>) -> Answer {
 }
 
 /// Returns a clause that completes "There is no leader: …", with its reasons.
-pub(crate) fn election_status(
-    context: &ExplainContext<'_>,
-    members: &Membership,
-) -> (String, Vec<Reason>) {
-    let voters = context.up().filter(|server| members.is_voter(server.id()));
+pub(crate) fn election_status(context: &ExplainContext<'_>) -> (String, Vec<Reason>) {
+    let voters = context.up().filter(|server| context.view.is_voter(server.id()));
     let running: Vec<&Server> = voters.filter(|voter| context.is_running(voter.id())).collect();
     // Damaged disks may have left too few voters for any election, even after all repairs, which
     // `closed` detects. That comes first, because servers may keep campaigning even then.
@@ -128,7 +124,7 @@ pub(crate) fn election_status(
     // abstaining voters are the only obstacle to a majority, the answer says so.
     if context.view.connected_voters().is_empty() {
         let blocked = damage::blocked_by_abstainers(context);
-        return blocked.unwrap_or_else(|| no_majority(context, members, &running));
+        return blocked.unwrap_or_else(|| no_majority(context, &running));
     }
     if let Some(too_slow) = slow_disk::no_election(context, &running) {
         return too_slow;
@@ -146,23 +142,27 @@ pub(crate) fn election_status(
 }
 
 /// Describes the progress towards an election among voters that can reach a majority.
-fn next_election(context: &ExplainContext<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
-    let term = context.latest_term();
-    let campaigns = |role: Role| {
-        let of_role = move |server: &&&Server| {
-            server.raft().role() == role
-                && (role != Role::Candidate || server.raft().term() == term)
-        };
-        running.iter().filter(of_role).copied().collect::<Vec<_>>()
-    };
+fn next_election(context: &ExplainContext<'_>, voters: &[&Server]) -> (String, Vec<Reason>) {
+    // A server that does not know that it has lost its vote times out and campaigns too.
+    let others = context.up().filter(|server| {
+        !context.view.is_voter(server.id()) && context.times_out_in(server).is_some()
+    });
+    let running: Vec<&Server> = voters.iter().copied().chain(others).collect();
+    let in_role = |role| running.iter().copied().filter(move |server| server.raft().role() == role);
 
-    // The furthest stage is described: an election in the latest term, or else a pre-vote.
-    let candidates = campaigns(Role::Candidate);
-    if !candidates.is_empty() {
-        return election(context, term, &candidates);
+    // The furthest stage is described: an election in the latest term, or else a pre-vote. The
+    // voters' latest term comes first, since such a server may be far ahead of them in vain.
+    let of_voters = context.up().filter(|server| context.view.is_voter(server.id()));
+    let of_voters = of_voters.map(|voter| voter.raft().term()).max();
+    for term in of_voters.into_iter().chain([context.latest_term()]) {
+        let candidates =
+            Vec::from_iter(in_role(Role::Candidate).filter(|server| server.raft().term() == term));
+        if !candidates.is_empty() {
+            return election(context, term, &candidates);
+        }
     }
-    let cannot_win = outdated_candidates(context, running);
-    let pre_candidates = campaigns(Role::PreCandidate);
+    let cannot_win = outdated_candidates(context, &running);
+    let pre_candidates = Vec::from_iter(in_role(Role::PreCandidate));
     if let Some(pre_candidate) = pre_candidates.first() {
         let states = pre_candidates.iter().map(|server| pre_vote_state(context, server));
         let reasons = states.chain(cannot_win).collect();
@@ -174,7 +174,7 @@ fn next_election(context: &ExplainContext<'_>, running: &[&Server]) -> (String, 
     // Nobody is campaigning, so the first election timeout decides what happens next.
     let mut reasons = cannot_win;
     let timers =
-        running.iter().filter_map(|voter| Some((context.times_out_in(voter)?, voter.id())));
+        running.iter().filter_map(|server| Some((context.times_out_in(server)?, server.id())));
     let timers: Set<_> = timers.collect();
     let text = match timers.first() {
         Some((left, first)) => {
@@ -210,10 +210,9 @@ fn no_timeout_yet(context: &ExplainContext<'_>) -> Option<String> {
 /// Returns the clause and the reasons for a cluster in which no voter reaches a majority.
 fn no_majority(
     context: &ExplainContext<'_>,
-    members: &Membership,
     running: &[&Server],
 ) -> (String, Vec<Reason>) {
-    let voters = members.all().filter(|voter| members.is_voter(*voter));
+    let voters = context.world.nodes().map(|(id, _)| id).filter(|id| context.view.is_voter(*id));
     let mut reasons: Vec<Reason> = voters.filter_map(|voter| context.not_running(voter)).collect();
     reasons.extend(running.iter().map(|server| {
         let id = server.id();
@@ -396,7 +395,7 @@ pub(crate) fn remedies(
         })
     });
     if broken {
-        remedies.push(Remedy::new("Heal the network.", Action::Heal));
+        remedies.push(Remedy::heal());
     }
     let down = voters.iter().filter(|voter| context.server(**voter).is_none());
     remedies.extend(down.filter_map(|voter| server::remedy(context, *voter)));

@@ -24,6 +24,8 @@
 //! waits for a sync ([`disk_wait`]). A balance check can also be dropped without any event
 //! ([`read`]).
 //!
+//! A lasting cause of delay, such as slow mining, is an answer's first reason ([`Hindrance`]).
+//!
 //! Where an extension of Raft, such as pre-vote, explains what is seen, the answer's last reasons
 //! name it ([`extension`], [`Reason::is_about_extension`]).
 //!
@@ -62,6 +64,7 @@ mod follow;
 #[cfg(test)]
 mod ground_truth;
 mod handover;
+mod hindrance;
 mod lag;
 mod leader;
 mod links;
@@ -74,6 +77,7 @@ mod question;
 mod reach;
 mod read;
 mod refusal;
+mod remedy;
 mod removal;
 mod replication;
 mod reply;
@@ -88,14 +92,15 @@ mod tracked_message;
 mod vote;
 mod words;
 
-pub use answer::{Answer, Claim, Leg, LegKind, Reason, Remedy, Stage};
+pub use answer::{Answer, Claim, Leg, LegKind, Reason, Stage};
 pub use block::will_or_may;
 pub use delivery::{Checked, Delivery, DeliveryOutcome, Handling, delivery};
 pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
-
+pub use hindrance::Hindrance;
 pub use past::OwnEntry;
 pub use progress::{BlockFate, Milestone, MinedBlock, RequestProgress, progress};
 pub use question::Question;
+pub use remedy::{Fix, Remedy};
 pub use reply::Response;
 pub use request_history::{holds, is_about};
 pub use reused_number::{holds_request, other_payment};
@@ -119,7 +124,7 @@ pub fn answer(world: &World, trace: &Trace, question: &Question) -> Answer {
 }
 
 fn explain(context: &ExplainContext<'_>, question: &Question) -> Answer {
-    let mut answer = match question {
+    let answer = match question {
         Question::NoLeader => leader::answer(context),
         Question::Server(server) => server::answer(context, *server),
         Question::Vote { voter, candidate } => vote::answer(context, *voter, *candidate),
@@ -129,6 +134,7 @@ fn explain(context: &ExplainContext<'_>, question: &Question) -> Answer {
         Question::Hash(prefix) => refusal::amend(context, block::answer_hash(context, prefix)),
         Question::Request(id) => request::answer(context, *id),
     };
+    let mut answer = hindrance::amend(context, question, answer);
     answer.normalize(context.trace);
     answer
 }

@@ -1,54 +1,19 @@
 //! Explains that a membership change removed a server from the cluster.
-//!
-//! Being absent from the committed membership is not enough: a server that is still being added is
-//! absent too, and a later change may have brought it back. `removal` rules those cases out first.
 
 use super::committed::first_applied;
-use super::context::{ExplainContext, is_leader};
+use super::context::ExplainContext;
 use super::facts::ServerFact;
+use super::server::seat::{Awareness, SeatChange, is_removed};
+use super::server::state::ServerStatus;
 use super::{Answer, Reason};
-use raftbank_bank::base::{Index, Rule, ServerId};
-use raftbank_bank::server::{Fact, Server};
-use raftbank_raft::Role;
-use raftbank_sim::sim::Fitness;
+use raftbank_bank::base::ServerId;
+use raftbank_bank::server::Fact;
 use raftbank_sim::trace::{Event, EventKind};
 
 /// Describes the removal of a server, if a committed membership change has removed it.
 pub(crate) fn removal(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
-    let most_advanced = context.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
-    let (since, members) = most_advanced.membership_at(most_advanced.commit());
-    // A server that is being added is not among the committed members either.
-    let mut rafts = context.up().map(Server::raft);
-    let is_being_added = rafts
-        .any(|raft| raft.membership().contains(id) && raft.membership_index() > since)
-        && context.members().contains(id);
-    // Only members are sent blocks.
-    let was_member = context.world.setup().membership.contains(id)
-        || context.server(id).is_some_and(|server| server.raft().last_index() > Index::ZERO);
-    // Its own log may hold later changes that nobody knows to be committed yet.
-    let is_ahead =
-        context.server(id).is_some_and(|server| server.raft().membership_index() > since);
-    if members.contains(id) || is_being_added || is_ahead || !was_member {
-        return None;
-    }
-    // The servers that know of a later change may all be down.
-    let is_later = |kind: &EventKind| {
-        matches!(kind, EventKind::Server(_, Fact::Applied { block, .. })
-            if block.height() > most_advanced.commit() && block.body().membership.is_some())
-    };
-    // The trace may have discarded the events that applied such a change. Then any intact (`Sound`)
-    // log with a later membership may hold it, and so may any damaged disk.
-    let may_have_later = |id| match context.world.fitness(id) {
-        Fitness::Sound { end, members: theirs, .. } => {
-            end.index > most_advanced.commit() && theirs != *members
-        }
-        _ => true,
-    };
-    if context.newest(is_later).is_some()
-        || (!context.is_complete() && context.world.nodes().any(|(id, _)| may_have_later(id)))
-    {
-        return None;
-    }
+    let committed = context.view.committed_members.as_ref();
+    let members = &committed.filter(|_| is_removed(context.view, id))?.members;
     // Only a leader that still replicates to the server tracks its progress.
     let is_abandoned = context.up().all(|server| server.raft().progress(id).is_none());
     let mined = removing_block(context, id);
@@ -75,50 +40,12 @@ fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a 
     before.contains(id).then_some(mined)
 }
 
-/// Amends the answer about a server that is up, if it was removed.
-pub(crate) fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
-    let id = server.id();
-    let Some(removal) = removal(context, id) else { return answer };
-    let raft = server.raft();
-    let is_listed = raft.membership().contains(id);
-    let knows = !is_listed && raft.membership_index() <= raft.commit();
-
-    // A server can still be elected while it does not know that its removal is committed. Before
-    // revision 6, it also went on if it learned that during its campaign.
-    if is_listed || is_leader(server) || (knows && raft.role() != Role::Follower) {
-        let awareness =
-            if knows { "knows it, but has not stepped down" } else { "does not know it" };
-        let mut headline = format!("{id} was removed from the cluster, and {awareness}.");
-        // A removed follower only waits, whatever its own membership says.
-        if raft.role() != Role::Follower {
-            headline += &format!(" {}", answer.headline);
-        }
-        let reasons = [removal]
-            .into_iter()
-            .chain(disruption(context, server))
-            .chain(answer.reasons)
-            .collect();
-        return Answer { headline, reasons, ..answer };
-    }
-    // A server that knows that its removal is committed cannot campaign, so it has no timer.
-    let is_silent = knows || raft.next_wake().is_none();
-    let headline = if is_silent {
-        format!("{id} was removed from the cluster: it has no vote, and waits to be added again.")
-    } else {
-        format!("{id} was removed from the cluster, and does not know that this is committed.")
-    };
-    let other_reasons = if is_silent { Vec::new() } else { answer.reasons };
-    Answer::new(headline, answer.claim).because([removal]).because(other_reasons)
-}
-
-/// Names the paper's guard against a removed server, if this one campaigns without being held back.
-fn disruption(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
-    let is_unguarded = !context.is_on(Rule::CheckQuorum) && !context.is_on(Rule::PreVote);
-    (is_unguarded && server.raft().election_timer().is_some()).then(|| {
-        Reason::new(
-            "Its vote requests can depose a leader, as in Figure 2. The paper's §6 prevents that: a \
-             server that has just heard from its leader ignores them. Here that rule is part of \
-             check-quorum, which is off.",
-        )
-    })
+/// Amends the answer about a server that is up, if it was removed. Its remedies go, because they
+/// would restore a majority of a membership that has ended.
+pub(crate) fn explain(context: &ExplainContext<'_>, status: &ServerStatus, answer: Answer) -> Answer {
+    let Some(removal) = removal(context, status.id) else { return answer };
+    // A server that only waits has nothing else to explain.
+    let waits = status.seat_change == Some(SeatChange::Removed(Awareness::Waiting));
+    let others = if waits { Vec::new() } else { answer.reasons };
+    Answer::new(answer.headline, answer.claim).because([removal]).because(others)
 }

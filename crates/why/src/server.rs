@@ -4,6 +4,7 @@
 //! module adds the reasons behind it, each with the trace events that show it.
 
 pub(crate) mod election;
+pub(crate) mod seat;
 mod status;
 mod stopping;
 mod wording;
@@ -11,12 +12,13 @@ mod wording;
 /// The typed state of one server, and its wording as a caption or a sentence.
 pub mod state {
     pub use super::election::{ElectionCause, ElectionWin};
-    pub use super::status::{Activity, Impairment, LeaderLink, MemberKind, Outage, ServerStatus};
+    pub use super::seat::{Awareness, SeatChange};
+    pub use super::status::{Activity, Impairment, LeaderLink, Outage, ServerStatus};
     pub use super::wording::reach_phrase;
 }
 
 use super::context::{ExplainContext, is_leader};
-use super::facts::{Contact, CrashCause, ElectionFact, ExtensionFact, MemberStatus, ServerFact};
+use super::facts::{Contact, CrashCause, ElectionFact, ExtensionFact, ServerFact, follower_noun};
 use super::leader::{self, election_state, lacks_quorum, pre_vote_state, remedies, superseded};
 use super::tracked_message::{hears_leader, is_replication};
 use super::words::took;
@@ -58,7 +60,7 @@ pub(crate) fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
 
     // Whatever the role, a removal, a stop, a damaged or slow disk and a pause add to the answer.
     // A *foreign chain* means that the disk holds other blocks than the server saved.
-    let answer = removal::explain(context, server, answer);
+    let answer = removal::explain(context, &status, answer);
     let answer = stopping::explain(context, server, answer);
     let needs_repair = server.has_foreign_chain() || lacks_its_seat(context, server);
     let repair = if needs_repair { damage::remedy(context, id) } else { None };
@@ -281,7 +283,7 @@ fn explain_follower(
     let id = server.id();
     let term = server.raft().term();
     let claim = Claim::Follows { server: id, leader: Some(leader) };
-    let seat = MemberStatus::of(server.raft().membership(), id);
+    let seat = seat::seat(context.view, id);
     let contact = contact(context, id, leader, term);
     let mut reasons =
         vec![context.describe(ServerFact::Follows { server: id, seat, leader, term, contact })];
@@ -315,9 +317,9 @@ fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: S
     let id = server.id();
     let raft = server.raft();
     let term = raft.term();
-    let is_voter = raft.membership().is_voter(id);
+    let seat = seat::seat(context.view, id);
     let claim = Claim::Follows { server: id, leader: None };
-    let noun = MemberStatus::of(raft.membership(), id).noun();
+    let noun = follower_noun(seat);
     let mut reasons = vec![Reason::new(format!("It is {noun}, in term {term}."))];
 
     // First its own state: how it came to this term, its vote and its timer.
@@ -336,23 +338,22 @@ fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: S
     }
     if let Some(left) = context.times_out_in(server) {
         reasons.push(Reason::new(format!("It times out in {}.", took(left))));
-    } else if !is_voter {
-        reasons.push(Reason::new("It never starts an election, since it has no vote."));
+    } else if raft.election_timer().is_none() && !raft.membership().is_voter(id) {
+        reasons.push(Reason::new("It starts no election, since its own log gives it no vote."));
     }
 
     // Then the cluster's: either there is a leader whose messages have not reached it, or there is
     // none.
     let answer = Answer::new(headline, claim).because(reasons);
     let Some(leader) = context.leader() else {
-        let (now, reasons) = leader::election_status(context, &context.members());
+        let (now, reasons) = leader::election_status(context);
         let no_leader = Reason::new(format!("There is no leader: {now}")).because(reasons);
         return answer.because([no_leader]).with_remedies(leader::answer(context).remedies);
     };
     let text = format!("{} leads term {}.", leader.id(), leader.raft().term());
-    let never =
-        leader.raft().progress(id).is_none().then(|| {
-            Reason::new(format!("{id} does not belong to the cluster: nobody sends to it."))
-        });
+    let never = leader.raft().progress(id).is_none().then(|| {
+        Reason::new(format!("{} does not count {id} as a member, and sends it nothing.", leader.id()))
+    });
     let apart = context.unreachable(id, leader.id());
     let is_apart = apart.is_some();
     let newest = context.newest_between(leader.id(), id, is_replication);

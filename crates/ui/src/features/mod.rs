@@ -19,6 +19,7 @@ pub mod logs;
 pub(crate) mod narrator;
 pub(crate) mod palette;
 pub(crate) mod race;
+pub(crate) mod remedy;
 pub(crate) mod run_kind;
 pub(crate) mod search;
 pub(crate) mod settings;

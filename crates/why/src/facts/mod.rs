@@ -33,7 +33,7 @@ pub(crate) use network::{DropCause, Label, NetworkFact, Whereabouts};
 pub(crate) use read::{Awaited, HeldOutput, Phase, ReadFact, ReadLoss, RoleChange};
 pub(crate) use replication::{Hold, Rejection, ReplicationFact};
 pub(crate) use request::{AttemptFailure, Execution, Holding, RequestFact};
-pub(crate) use server::{Contact, CrashCause, MemberStatus, ServerFact};
+pub(crate) use server::{Contact, CrashCause, ServerFact, follower_noun};
 
 use super::Reason;
 use raftbank_bank::base::Time;

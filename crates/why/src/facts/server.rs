@@ -3,8 +3,9 @@
 //! Other modules find a fact and its evidence in the trace. Its `reason` method only puts it into
 //! words, so that a sentence cannot claim more than was found.
 
-use crate::Reason;
 use crate::words::{ago, leader_of, timestamp, timestamp_after, took};
+use crate::{Hindrance, Reason};
+use raftbank_bank::disk::order::Seat;
 use raftbank_bank::base::{Membership, ServerId, Span, Term, Time};
 use raftbank_sim::action::Action;
 use raftbank_sim::sim::Down;
@@ -21,7 +22,7 @@ pub(crate) enum ServerFact<'a> {
     /// A server regards `leader` as the leader of its term.
     Follows {
         server: ServerId,
-        seat: MemberStatus,
+        seat: Seat,
         leader: ServerId,
         term: Term,
         contact: Contact<'a>,
@@ -43,14 +44,7 @@ pub(crate) enum ServerFact<'a> {
         /// Whether every leader has stopped replicating to the server.
         is_abandoned: bool,
     },
-}
-
-/// A server's status according to its own view of the membership.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MemberStatus {
-    Voter,
-    Learner,
-    Outsider,
+    Hindered(Hindrance),
 }
 
 /// The state of the connection from a leader to its follower.
@@ -76,22 +70,12 @@ pub(crate) enum CrashCause<'a> {
     Unknown,
 }
 
-impl MemberStatus {
-    pub(crate) fn of(members: &Membership, id: ServerId) -> Self {
-        match (members.is_voter(id), members.contains(id)) {
-            (true, _) => Self::Voter,
-            (false, true) => Self::Learner,
-            (false, false) => Self::Outsider,
-        }
-    }
-
-    /// Returns the noun phrase for a follower with this status.
-    pub(crate) fn noun(self) -> &'static str {
-        match self {
-            Self::Voter => "a follower",
-            Self::Learner => "a learner, which does not vote",
-            Self::Outsider => "not a member of the cluster",
-        }
+/// Returns the noun phrase for a follower in this seat.
+pub(crate) fn follower_noun(seat: Seat) -> &'static str {
+    match seat {
+        Seat::Voter => "a follower",
+        Seat::Learner => "a learner, which does not vote",
+        Seat::Outsider => "not a member of the cluster",
     }
 }
 
@@ -121,7 +105,7 @@ impl ServerFact<'_> {
                 .at(since.and_then(|(_, event)| event))
             }
             Self::Follows { server, seat, leader, term, contact } => {
-                let noun = seat.noun();
+                let noun = follower_noun(seat);
                 let leader = leader_of(leader, term);
                 Reason::new(match contact {
                     Contact::Hears(_) => format!("{server} is {noun}: it hears from {leader}."),
@@ -153,7 +137,11 @@ impl ServerFact<'_> {
                 let at = timestamp(event.at);
                 let text = match (&event.kind, cause.map(|cause| &cause.kind)) {
                     (EventKind::Server(_, raftbank_bank::server::Fact::Recovered { .. }), _) => {
-                        format!("It recovered from its disk at {at}.")
+                        if event.at == Time::ZERO {
+                            "It has been in this term since the run began.".to_owned()
+                        } else {
+                            format!("It recovered from its disk at {at}.")
+                        }
                     }
                     (_, Some(EventKind::Arrived(envelope))) => {
                         let kind = envelope.packet.kind().name();
@@ -176,6 +164,7 @@ impl ServerFact<'_> {
                 ))
                 .citing(mined)
             }
+            Self::Hindered(hindrance) => Reason::new(hindrance.text()).naming_hindrance(),
         }
     }
 }

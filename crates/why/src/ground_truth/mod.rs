@@ -10,8 +10,10 @@ mod block;
 mod decision;
 mod election;
 mod extension;
+mod membership;
 mod network;
 mod read;
+mod recorded_run;
 mod recording;
 mod removed_leader;
 mod replication;
@@ -38,7 +40,7 @@ use test_effort::{effort, on_all_cores};
 const FULL_RUNS: u64 = 256;
 
 /// The expected number of evenly spread question times in a run. Up to as many again follow right
-/// after faults, and one follows each step of a repair.
+/// after faults and changes of members, and one follows each step of a repair.
 const MOMENTS: u32 = 25;
 
 /// An id after that of every event, for searches that run up to the present.
@@ -164,17 +166,18 @@ fn check_run(seed: u64) -> Report {
 
 /// Whether an event starts a rare, short-lived state that is worth asking about at once.
 fn is_fault(event: &Event) -> bool {
-    matches!(
-        event.kind,
-        EventKind::Stopped(..)
-            | EventKind::Server(
-                _,
-                Fact::Recovered { .. }
-                    | Fact::Truncated(_)
-                    | Fact::BlockRefused { .. }
-                    | Fact::TransferGivenUp(_)
-            )
-    )
+    membership::adopts_members(event)
+        || matches!(
+            event.kind,
+            EventKind::Stopped(..)
+                | EventKind::Server(
+                    _,
+                    Fact::Recovered { .. }
+                        | Fact::Truncated(_)
+                        | Fact::BlockRefused { .. }
+                        | Fact::TransferGivenUp(_)
+                )
+        )
 }
 
 /// Asks questions about the present moment, and checks every fact that the answers state.
@@ -185,29 +188,10 @@ fn check_moment(truth: &GroundTruth<'_>, rng: &mut Rng, report: &RefCell<Report>
     let first = EventId(trace.last_id().0.saturating_sub(kept).max(trace.forgotten()));
     let mut short = Trace::starting_after(usize::MAX, first);
     trace.after(first).for_each(|event| short.push(event.clone()));
-    let (world, view) = (truth.world, truth.world.view());
     report.borrow_mut().moments += 1;
     for question in questions(truth, rng) {
         let trace = if rng.random() { trace } else { &short };
-
-        // `why` shows each fact to the observer before it puts the fact into words.
-        let observer = |fact: &AnyFact<'_>| {
-            let (kind, is_true) = GroundTruth { trace, ..*truth }.check(fact);
-            let mut report = report.borrow_mut();
-            *report.facts.entry(kind).or_default() += 1;
-            if !is_true {
-                let describe = || {
-                    let seed = world.seed();
-                    let events = trace.forgotten()..=trace.last_id().0;
-                    let Reason { text, moments, .. } = fact.reason(world.now());
-                    format!("seed {seed}, events {events:?}, why {question}: {text} {moments:?}")
-                };
-                report.errors.entry(kind).or_insert_with(|| (0, describe())).0 += 1;
-            }
-        };
-        let context = ExplainContext::new(world, trace, &view);
-        explain(&ExplainContext { observer: &observer, ..context }, &question);
-        report.borrow_mut().questions += 1;
+        GroundTruth { trace, ..*truth }.check_answer(&question, report);
     }
 }
 
@@ -236,6 +220,36 @@ fn questions(truth: &GroundTruth<'_>, rng: &mut Rng) -> Vec<Question> {
 }
 
 impl GroundTruth<'_> {
+    /// Asks one question, and checks every fact and claim in its answer.
+    fn check_answer(&self, question: &Question, report: &RefCell<Report>) {
+        let Self { world, trace, .. } = *self;
+        let note = |(kind, is_true): CheckResult, words: &dyn Fn() -> String| {
+            let mut report = report.borrow_mut();
+            *report.facts.entry(kind).or_default() += 1;
+            if !is_true {
+                let (seed, events) = (world.seed(), trace.forgotten()..=trace.last_id().0);
+                let describe =
+                    || format!("seed {seed}, events {events:?}, why {question}: {}", words());
+                report.errors.entry(kind).or_insert_with(|| (0, describe())).0 += 1;
+            }
+        };
+
+        // `why` shows each fact to the observer before it puts the fact into words.
+        let observer = |fact: &AnyFact<'_>| {
+            note(self.check(fact), &|| {
+                let Reason { text, moments, .. } = fact.reason(world.now());
+                format!("{text} {moments:?}")
+            });
+        };
+        let view = world.view();
+        let context = ExplainContext::new(world, trace, &view);
+        let answer = explain(&ExplainContext { observer: &observer, ..context }, question);
+        for result in self.claims(question, &answer) {
+            note(result, &|| answer.to_string());
+        }
+        report.borrow_mut().questions += 1;
+    }
+
     /// Whether the trace has discarded events, which justifies a "cannot tell".
     fn has_forgotten(&self) -> bool {
         self.trace.forgotten() > 0

@@ -37,6 +37,8 @@ pub(super) struct Recording {
     pub memberships: Map<Index, Membership>,
     /// The first turn after which a block was on a server's disk.
     pub first_saved: Map<(Hash, ServerId), u64>,
+    /// The highest term that any server has reached.
+    pub latest_term: Term,
     /// The servers that were ever Byzantine.
     pub liars: Set<ServerId>,
 }
@@ -159,6 +161,7 @@ impl Recording {
             commits: Map::new(),
             memberships: Map::from([(Index::ZERO, world.setup().membership.clone())]),
             first_saved: Map::new(),
+            latest_term: Term(0),
             liars: Set::new(),
         };
         recording.record(simulation);
@@ -224,6 +227,7 @@ impl Recording {
                 }
             }
         }
+        self.latest_term = self.latest_term.max(state.term);
         states.push((turn, state));
     }
 

@@ -5,8 +5,10 @@
 
 use super::recording::{action, arrived, is_majority, reported};
 use super::{CheckResult, GroundTruth};
-use crate::facts::{Contact, CrashCause, DiskFact, MemberStatus, ServerFact};
-use raftbank_bank::base::{Endpoint, ServerId, Span, Term};
+use crate::facts::{Contact, CrashCause, DiskFact, ServerFact};
+use crate::Hindrance;
+use raftbank_bank::disk::order::Seat;
+use raftbank_bank::base::{Endpoint, Rule, ServerId, Span, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::{Message, Position, RequestVote};
 use raftbank_sim::sim::{Action, Down};
@@ -27,6 +29,7 @@ pub(super) const KINDS: &[&str] = &[
     "no longer leads",
     "in term since",
     "removed",
+    "outsider campaigns",
     "abstains",
     "slow disk",
     "cannot start",
@@ -59,11 +62,9 @@ impl GroundTruth<'_> {
             }
             ServerFact::Follows { server, seat, leader, term, contact } => {
                 let state = recording.now(server);
-                let is_voter =
-                    state.members.as_ref().is_some_and(|members| members.is_voter(server));
                 let (kind, is_true) = self.contact(server, seat, (leader, term), contact);
                 let follows = (state.leader, state.term) == (Some(leader), term);
-                (kind, is_true && follows && is_voter == (seat == MemberStatus::Voter))
+                (kind, is_true && follows && self.may_have_seat(server, seat))
             }
             ServerFact::LastHeard { server, leader, heard, timeout_in } => {
                 let is_last = arrived(heard).is_some_and(|(.., message)| {
@@ -103,13 +104,41 @@ impl GroundTruth<'_> {
                 let is_removed = removal.is_some() && is_latest && mined.is_none_or(is_block);
                 ("removed", is_removed && is_abandoned != is_served)
             }
+            ServerFact::Hindered(hindrance) => self.hindrance(hindrance),
+        }
+    }
+
+    fn hindrance(&self, hindrance: Hindrance) -> CheckResult {
+        let (config, state) = (self.world.config(), self.recording.now(hindrance.server()));
+        match hindrance {
+            Hindrance::UnansweredLeader { leader } => {
+                let passes = |from, to| {
+                    self.world.channel().passes(Endpoint::Server(from), Endpoint::Server(to)).is_ok()
+                };
+                let hears = |id| {
+                    let voter = self.recording.now(id);
+                    id == leader || (voter.runs() && voter.term <= state.term && passes(leader, id))
+                };
+                let is_true = state.leads(state.term)
+                    && !state.lacks_majority(hears)
+                    && state.lacks_majority(|id| id == leader || (hears(id) && passes(id, leader)));
+                ("unanswered leader", is_true && !config.rules.is_on(Rule::CheckQuorum))
+            }
+            Hindrance::SlowMining { height, average, .. } => {
+                let is_next = state.leads(state.term) && state.last.index.next() == height;
+                ("slow mining", is_next && average > config.client_timeout)
+            }
+            Hindrance::Outsider { server, .. } => {
+                let campaigns = self.timeout(server).is_some();
+                ("outsider campaigns", campaigns && self.may_have_seat(server, Seat::Outsider))
+            }
         }
     }
 
     fn contact(
         &self,
         id: ServerId,
-        seat: MemberStatus,
+        seat: Seat,
         (leader, term): (ServerId, Term),
         contact: Contact<'_>,
     ) -> CheckResult {
@@ -128,7 +157,7 @@ impl GroundTruth<'_> {
                 ("hears its leader", is_true)
             }
             Contact::Silent(heard) => {
-                let kind = if seat == MemberStatus::Learner {
+                let kind = if seat == Seat::Learner {
                     "learner in silence"
                 } else {
                     "follower in silence"

@@ -6,8 +6,10 @@
 //! status into a caption or a sentence.
 
 use super::election::{ElectionCause, ElectionWin, election_cause};
+use super::seat::{SeatChange, seat};
 use crate::context::ExplainContext;
 use raftbank_bank::base::{Index, ServerId, Term};
+use raftbank_bank::disk::order::Seat;
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Down, RepairStage, World};
 use raftbank_sim::trace::{StopReason, Trace};
@@ -20,8 +22,10 @@ pub struct ServerStatus {
     pub activity: Activity,
     /// A condition that matters more than its activity.
     pub impairment: Option<Impairment>,
-    /// Its place in the cluster's newest membership, which it may not have received yet.
-    pub member: MemberKind,
+    /// Its place in the cluster, whatever its own log says.
+    pub seat: Seat,
+    /// What there is to explain about that place. It comes from the world.
+    pub seat_change: Option<SeatChange>,
     /// A leader's supporters, or a candidate's votes.
     pub tally: Option<Tally>,
 }
@@ -66,7 +70,7 @@ pub enum Activity {
     Follower {
         leader: ServerId,
         link: LeaderLink,
-        is_voter: bool,
+        may_campaign: bool,
     },
     /// A follower that knows no leader, although `leader` leads its term or a later one.
     UnawareOfLeader {
@@ -81,7 +85,7 @@ pub enum Activity {
     Leaderless {
         may_campaign: bool,
     },
-    /// A follower that is not in its own membership.
+    /// A follower that is no member, and is not in its own membership either.
     NonMember,
     /// A follower about which a real cluster's log files tell no more.
     PlainFollower,
@@ -134,15 +138,6 @@ pub enum Impairment {
     },
 }
 
-/// A server's place in a membership.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MemberKind {
-    /// Also used while the membership is unknown.
-    Voter,
-    Learner,
-    NonMember,
-}
-
 impl ServerStatus {
     /// Classifies a server of any cluster from a view alone.
     pub fn in_view(view: &ClusterView, server: &ServerView) -> Self {
@@ -163,12 +158,7 @@ impl ServerStatus {
             let may_vote = server.vote_threshold.is_some();
             (server.abstains || may_vote).then_some(Impairment::LostBlocks { may_vote })
         };
-        let member = match view.members() {
-            Some(members) if !members.contains(id) => MemberKind::NonMember,
-            Some(members) if !members.is_voter(id) => MemberKind::Learner,
-            _ => MemberKind::Voter,
-        };
-        Self { id, activity, impairment, member, tally }
+        Self { id, activity, impairment, seat: seat(view, id), seat_change: None, tally }
     }
 
     /// Classifies a server of a simulated world. `view` must be a view of `world`.
@@ -191,11 +181,13 @@ impl ServerStatus {
             (activity @ Activity::Leader { .. }, Some(successor)) => {
                 *activity = Activity::Transferring { successor };
             }
-            (Activity::Leaderless { may_campaign }, _) => {
+            (Activity::Leaderless { may_campaign } | Activity::Follower { may_campaign, .. }, _) => {
                 *may_campaign = raft.election_timer().is_some();
             }
             _ => {}
         }
+
+        status.seat_change = SeatChange::of(view, server);
 
         // A pause outranks a repair, which outranks the damage that it repairs.
         if !node.is_paused() {
@@ -290,23 +282,23 @@ fn leader(view: &ClusterView, server: &ServerView) -> (Activity, Option<Tally>) 
 fn follower(view: &ClusterView, server: &ServerView) -> Activity {
     let id = server.id;
     let members = server.members.as_ref();
-    if members.is_some_and(|members| !members.contains(id)) {
+    if members.is_some_and(|members| !members.contains(id)) && !view.is_member(id) {
         return Activity::NonMember;
     }
-    let is_voter = members.is_none_or(|members| members.is_voter(id));
+    let may_campaign = members.is_none_or(|members| members.is_voter(id)) && !server.abstains;
     // The outer `None` means that the view does not tell whom it follows.
     let Some(followed) = server.leader else { return Activity::PlainFollower };
     if let Some(leader) = followed {
         let link = view.server(leader).map(|leader| leader_link(view, server, leader));
         let link = link.unwrap_or(LeaderLink::Connected);
-        return Activity::Follower { leader, link, is_voter };
+        return Activity::Follower { leader, link, may_campaign };
     }
     if let Some(leader) = view.leader().filter(|leader| leader.term >= server.term) {
         return Activity::UnawareOfLeader { leader: leader.id, is_cut: view.is_cut(id, leader.id) };
     }
     match server.vote.filter(|candidate| *candidate != id) {
         Some(candidate) => Activity::Voted { candidate },
-        None => Activity::Leaderless { may_campaign: is_voter && !server.abstains },
+        None => Activity::Leaderless { may_campaign },
     }
 }
 

@@ -5,9 +5,11 @@
 //! that it reaches and that are not in a later term.
 
 use super::election::{ElectionCause, ElectionWin};
-use super::status::{Activity, Impairment, LeaderLink, MemberKind, Outage, ServerStatus};
+use super::seat::{Awareness, SeatChange};
+use super::status::{Activity, Impairment, LeaderLink, Outage, ServerStatus};
 use crate::words::in_words;
 use raftbank_bank::base::ServerId;
+use raftbank_bank::disk::order::Seat;
 use raftbank_sim::sim::RepairStage;
 use raftbank_text::list;
 use raftbank_view::Tally;
@@ -23,21 +25,15 @@ impl ServerStatus {
         }
     }
 
-    /// Describes the server's activity, leaving out any impairment.
+    /// Describes the server's activity, after any change of its seat. It leaves out any impairment.
     pub(crate) fn activity_sentence(&self) -> String {
-        let id = self.id;
-        match (&self.activity, self.member) {
-            // Its own log still lists it, but a leader sends blocks only to members.
-            (
-                Activity::Follower {
-                    leader,
-                    link: LeaderLink::UpToDate | LeaderLink::Behind { .. } | LeaderLink::Connected,
-                    ..
-                },
-                MemberKind::NonMember,
-            ) => format!("{id} still follows {leader}, but is no longer a member."),
-            (activity, _) => activity.sentence(id, self.tally.as_ref()),
-        }
+        let activity = self.activity.sentence(self.id, self.seat, self.tally.as_ref());
+        let Some(change) = self.seat_change else { return activity };
+        let change = change.sentence(self.id, self.seat);
+        // A follower that is no member gets nothing from its leader, whatever it believes.
+        let is_active = self.activity.is_leader()
+            || matches!(self.activity, Activity::Candidate { .. } | Activity::PreCandidate { .. });
+        if self.seat == Seat::Outsider && !is_active { change } else { format!("{change} {activity}") }
     }
 
     /// Names the server's outage or impairment in a word or two, if it has one.
@@ -59,16 +55,16 @@ impl ServerStatus {
         let owned = |forms: &[&str]| forms.iter().map(|form| (*form).to_owned()).collect();
         match (&self.activity, &shares[..]) {
             (Activity::Down(_) | Activity::Unknown, _) | (Activity::Candidate { .. }, []) => vec![],
-            (Activity::Candidate { .. }, _) => {
+            (Activity::Candidate { .. }, _) if self.seat != Seat::Outsider => {
                 let votes =
                     shares.iter().map(|share| format!("{} of {}", share.counted, share.needed));
                 let votes = list(votes);
                 vec![format!("{votes} needed votes"), format!("{votes} votes"), votes]
             }
-            (activity, _) if !activity.is_leader() => owned(match self.member {
-                MemberKind::Voter => &[],
-                MemberKind::Learner => &["learner, no vote", "learner"],
-                MemberKind::NonMember => &["not a member"],
+            (activity, _) if !activity.is_leader() => owned(match self.seat {
+                Seat::Voter => &[],
+                Seat::Learner => &["learner, no vote", "learner"],
+                Seat::Outsider => &["not a member"],
             }),
             (Activity::PausedLeader { .. }, _) | (_, []) => owned(&["leader"]),
             (activity, [_]) if !activity.is_blocked_leader() && !is_partitioned => {
@@ -87,7 +83,7 @@ impl ServerStatus {
 impl Activity {
     /// Describes this activity of server `id`. With a leader's `supporters`, it can say what share
     /// of the voters elected it.
-    pub fn sentence(&self, id: ServerId, supporters: Option<&Tally>) -> String {
+    fn sentence(&self, id: ServerId, seat: Seat, supporters: Option<&Tally>) -> String {
         match self {
             Self::Down(outage) => outage.sentence(id),
             Self::Leader { win: Some(win), .. } if !win.voters.is_empty() => {
@@ -119,7 +115,7 @@ impl Activity {
                 "{id} wants to lead{}. It first checks whether it could win (a pre-vote).",
                 because(*cause)
             ),
-            Self::Follower { leader, link, is_voter } => follower(id, *leader, *link, *is_voter),
+            Self::Follower { leader, link, may_campaign } => follower(id, seat, *leader, *link, *may_campaign),
             Self::UnawareOfLeader { leader, is_cut } => {
                 let problem =
                     if *is_cut { "has a cut link to it" } else { "has not heard from it yet" };
@@ -131,6 +127,9 @@ impl Activity {
             Self::Leaderless { may_campaign: true } => {
                 format!("{id} knows no leader. When it times out, it starts an election.")
             }
+            Self::Leaderless { may_campaign: false } if seat == Seat::Voter => {
+                format!("{id} knows no leader, and waits for one.")
+            }
             Self::Leaderless { may_campaign: false } => {
                 format!("{id} knows no leader. It waits for one, since it has no vote.")
             }
@@ -139,6 +138,39 @@ impl Activity {
             }
             Self::PlainFollower => format!("{id} is a follower."),
             Self::Unknown => format!("The role of {id} is unknown."),
+        }
+    }
+}
+
+impl SeatChange {
+    /// Describes this change for server `id`, whose place in the cluster is `seat`.
+    fn sentence(self, id: ServerId, seat: Seat) -> String {
+        let noun = if seat == Seat::Voter { "a voter" } else { "a learner" };
+        let removed = format!("{id} was removed from the cluster");
+        match self {
+            Self::Unheard { is_committed: true } => {
+                format!("{id} is {noun}, but its own log does not say so yet.")
+            }
+            Self::Unheard { is_committed: false } => {
+                format!("An uncommitted change makes {id} {noun}, but its own log does not say so.")
+            }
+            Self::Leaving(to) => {
+                let change = if to == Seat::Learner { "becoming a learner" } else { "being removed" };
+                let meanwhile =
+                    if seat == Seat::Voter { " Until then, its vote may be needed, and it can lead." } else { "" };
+                format!("{id} is {change}, but that is not committed yet.{meanwhile}")
+            }
+            Self::Removed(Awareness::Unaware) => format!("{removed}, and does not know it."),
+            Self::Removed(Awareness::Unsure) => {
+                format!("{removed}, and does not know that this is committed.")
+            }
+            Self::Removed(Awareness::Persisting) => {
+                format!("{removed}, and knows it, but has not stepped down.")
+            }
+            Self::Removed(Awareness::Waiting) => {
+                format!("{removed}: it has no vote, and waits to be added again.")
+            }
+            Self::Unconfirmed => format!("{id} is not a member of the cluster, and does not know it."),
         }
     }
 }
@@ -278,9 +310,9 @@ fn because(cause: Option<ElectionCause>) -> String {
     }
 }
 
-fn follower(id: ServerId, leader: ServerId, link: LeaderLink, is_voter: bool) -> String {
+fn follower(id: ServerId, seat: Seat, leader: ServerId, link: LeaderLink, may_campaign: bool) -> String {
     // A learner has no election timeout, so it never gives up on a silent leader.
-    let notices = if is_voter { " It will notice when it times out." } else { "" };
+    let notices = if may_campaign { " It will notice when it times out." } else { "" };
     match link {
         LeaderLink::LeaderDown => format!("{id} still follows {leader}, which is down.{notices}"),
         LeaderLink::LeaderPaused => {
@@ -292,7 +324,7 @@ fn follower(id: ServerId, leader: ServerId, link: LeaderLink, is_voter: bool) ->
         LeaderLink::Cut => {
             format!("{id} still follows {leader}, but the link between them is cut.")
         }
-        _ if !is_voter => format!("{id} copies the chain of {leader}, but has no vote."),
+        _ if seat != Seat::Voter => format!("{id} copies the chain of {leader}, but has no vote."),
         LeaderLink::UpToDate => {
             format!("{id} is a follower, and is up to date with the leader, {leader}.")
         }

@@ -4,7 +4,6 @@
 use super::Tone;
 use super::captions::CaptionText;
 use crate::model::queries::membership::{joint_shares, members_for};
-use crate::model::standing::Contacts;
 use raftbank_bank::base::ServerId;
 use raftbank_view::{ClusterView, ServerView, Tally};
 use raftbank_why::server_state::ServerStatus;
@@ -46,7 +45,7 @@ pub(super) fn role_caption(
     }
 
     // The count is of the links that work both ways. "Reaches" would deny that the others hear it.
-    if let Some(contacts) = Contacts::of(view, status.id).filter(|all| !all.unheard().is_empty()) {
+    if let Some(contacts) = view.contacts(status.id).filter(|all| !all.unheard().is_empty()) {
         let is_heard_by_all = contacts.heard.counted.is_subset(&contacts.listeners.counted);
         let verb = if is_heard_by_all { "hears" } else { "talks with" };
         forms.iter_mut().for_each(|form| *form = form.replace("reaches", verb));

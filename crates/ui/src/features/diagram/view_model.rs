@@ -14,7 +14,6 @@ use super::{
     ServerMark, Tone,
 };
 use crate::model::queries::Condition;
-use crate::model::queries::membership::member_kind;
 use crate::model::selection::{DiagramState, Selection};
 use raftbank_bank::base::Index;
 use raftbank_bank::base::{Endpoint, ServerId};
@@ -134,8 +133,7 @@ impl ClusterDiagram {
         let mut buttons = Vec::new();
         for (place, own) in view.servers.iter().enumerate() {
             let status = bank.and_then(|bank| bank.status(view, own.id));
-            let mut status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
-            status.member = member_kind(view, own);
+            let status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
             let mut mark = server(view, own, &status, &layout, diagram_state, emphasis);
             let indexes = blocks::window(own, layout.sizes.blocks, page.pinned()).map(Index);
             mark.blocks =

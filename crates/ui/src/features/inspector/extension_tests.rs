@@ -32,11 +32,11 @@ fn an_extension_is_named_with_the_button_that_removes_it() {
         (&[], &[]),
     ] {
         let inspector = why_after(Rules::ALL_ON, faults);
-        let names = inspector.extensions.iter().filter_map(|text| text.split(',').next());
+        let names = inspector.remarks.iter().filter_map(|text| text.split(',').next());
         assert_eq!(names.collect::<Vec<_>>(), expected, "{faults:?}");
         assert_eq!(has_button(&inspector), !expected.is_empty(), "{faults:?}");
 
         let in_paper = why_after(Rules::ALL_ON.without_extensions(), faults);
-        assert!(in_paper.extensions.is_empty() && !has_button(&in_paper), "{faults:?}");
+        assert!(in_paper.remarks.is_empty() && !has_button(&in_paper), "{faults:?}");
     }
 }

@@ -50,8 +50,8 @@ pub(crate) struct Inspector {
     pub explanation: String,
     /// The decisions that a message carries or leads to, or a server's latest ones.
     pub decisions: Vec<Explained>,
-    /// The sentences that name the extensions of Raft behind the answer to a "Why?" question.
-    pub extensions: Vec<String>,
+    /// The sentences that name a hindrance, or the extensions of Raft, behind the answer to "Why?".
+    pub remarks: Vec<String>,
     /// The question behind the "Why?" button.
     pub question: Option<Question>,
     /// The request that this is about, with its status.

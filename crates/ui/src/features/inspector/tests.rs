@@ -226,7 +226,7 @@ fn untrue_of_server(world: &World, id: ServerId, explanation: &str) -> Option<St
         }
         Role::PreCandidate => explanation.contains("whether it could win"),
         Role::Follower => match raft.leader() {
-            _ if !raft.membership().contains(id) => clause("is not a member"),
+            _ if !world.view().is_member(id) => clause("is not a member") || clause("was removed"),
             Some(leader) => explanation.contains(&leader.to_string()),
             None => !clause("follows") && !clause("leads"),
         },

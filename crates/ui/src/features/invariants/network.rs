@@ -88,7 +88,9 @@ fn followers(world: &World, page: &Page) -> Checked {
         let followed = view.server(mark.id).unwrap().leader.flatten();
         let leader = world.leaders().find(|leader| Some(leader.id()) == followed);
         let Some((leader, caption)) = leader.zip(mark.caption.as_ref()) else { continue };
-        let is_member = leader.raft().membership().contains(mark.id);
+        // The membership of a leader that lacks committed blocks may have ended.
+        let is_member = leader.raft().membership().contains(mark.id)
+            && view.has_committed_entries(view.server(leader.id()).unwrap());
         let has_quorum =
             !view.is_cut(mark.id, leader.id()) && view.reach(leader.id()).unwrap().is_quorum();
         let is_false = (is_member && caption.words == "not a member")

@@ -2,6 +2,7 @@
 
 use super::NarrationInput;
 use crate::features::lesson::narration as lesson;
+use crate::features::remedy;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::actions::remedy;
 use crate::features::sidebar::banner;
@@ -15,7 +16,7 @@ use crate::model::standing::repair::is_damaged;
 use crate::model::standing::{Claim, Headline};
 use crate::platform::address::Display;
 use crate::widgets::Icon;
-use raftbank_why::Question;
+use raftbank_why::{Hindrance, Question};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -37,6 +38,8 @@ pub(crate) struct BankState {
 pub(crate) struct Why {
     pub is_open: bool,
     pub reason: String,
+    /// The label and the command of each cure for a hindrance that the reason names.
+    pub cures: Vec<(String, Command)>,
     /// The question whose answer has the trace behind the reason.
     pub question: Question,
 }
@@ -53,11 +56,7 @@ impl BankState {
         let mut state = Self {
             title: Title::new(Tone::Live, ""),
             headline: if input.looks_back { headline.at(world.now()) } else { headline.now() },
-            why: Why {
-                is_open: input.is_explaining,
-                reason: reason(&headline, input),
-                question: headline.question(),
-            },
+            why: Why::of(&headline, input),
             // The report of the recovery goes away with the run's first action.
             news: recovery.filter(|_| world.actions().is_empty()).map(str::to_owned),
             remark: None,
@@ -133,12 +132,34 @@ impl BankState {
     }
 }
 
-/// Answers the headline's "Why?". A leader's election takes a search, which waits until it is asked for.
-fn reason(headline: &Headline, input: &NarrationInput) -> String {
-    match input.is_explaining.then(|| headline.election(input.simulation)).flatten() {
-        Some(election) if headline.absent.is_empty() => election,
-        Some(election) => format!("{election} {}", headline.reason(input.simulation)),
-        None => headline.reason(input.simulation),
+impl Why {
+    /// Explains the headline, and names the worst hindrance. Searches for a leader's election and
+    /// for cures wait until the answer is open.
+    fn of(headline: &Headline, input: &NarrationInput) -> Self {
+        let (simulation, is_open) = (input.simulation, input.is_explaining);
+        let (world, view) = (simulation.world(), simulation.world().view());
+        let hindrance = Hindrance::all(world, &view).first().copied();
+        let is_all_well = matches!(headline.leadership, Claim::Leads(_))
+            && headline.absent.is_empty()
+            && headline.rivals.is_empty();
+        let standing = headline.reason(simulation);
+        let reason = match hindrance {
+            Some(hindrance) if is_all_well => hindrance.text(),
+            Some(hindrance) => format!("{standing} {}", hindrance.text()),
+            None => match is_open.then(|| headline.election(simulation)).flatten() {
+                Some(election) if headline.absent.is_empty() => election,
+                Some(election) => format!("{election} {standing}"),
+                None => standing,
+            },
+        };
+        let cures = hindrance.filter(|_| is_open).map(|found| found.remedies(world, &view));
+        Self {
+            is_open,
+            reason,
+            cures: cures.iter().flatten().map(|cure| remedy::button(world, cure)).collect(),
+            question: hindrance
+                .map_or(headline.question(), |found| Question::Server(found.server())),
+        }
     }
 }
 

@@ -146,6 +146,9 @@ pub(crate) fn headline_with_why(
             if why.is_open {
                 <p class="reason" role="status">
                     { &why.reason }{ " " }
+                    <>{ for why.cures.iter().map(|(label, command)| html! {
+                        <button type="button" key={label.clone()} class="why" onclick={press(send, command.clone())}>{ label }</button>
+                    }) }</>
                     <button type="button" class="why" onclick={press(send, Command::Why(Some(why.question.clone())))}>{ "Show the trace" }</button>
                 </p>
             } else if let Some(news) = news {

@@ -1,7 +1,7 @@
 //! Words a [`Headline`], the sidebar's summary of who leads and which servers are missing. It also
 //! words the two sentences behind the headline's "Why?" button.
 
-use crate::model::standing::{Absence, BankChain, Claim, Contacts, Headline, Spoiled, members};
+use crate::model::standing::{Absence, BankChain, Claim, Headline, Spoiled, members};
 use crate::text::prose::{
     all_servers, block, count_in_words, names, out_of, quorum_size, short_time,
 };
@@ -173,9 +173,10 @@ impl Headline {
     /// Explains the headline in two sentences. `simulation` must be the one that it describes.
     pub(crate) fn reason(&self, simulation: &Simulation) -> String {
         let world = simulation.world();
-        let members = &members(world);
+        let (view, members) = (world.view(), &members(world));
         // During a change of members, the servers may disagree on how many that is.
-        let needed = if members.is_joint() {
+        let needed = if members.is_joint() || view.possible_members().any(|other| other != members)
+        {
             "a majority".to_owned()
         } else {
             quorum_size(members).to_string()
@@ -193,7 +194,7 @@ impl Headline {
             }
             Claim::Leads(leader) => self.why_it_leads(*leader, world),
             Claim::Unanswered { leader, .. } => {
-                let contacts = Contacts::of(&world.view(), *leader).expect("it runs");
+                let contacts = view.contacts(*leader).expect("it runs");
                 let unheard = Vec::from_iter(contacts.unheard());
                 let count = unheard.len();
                 let deaf =

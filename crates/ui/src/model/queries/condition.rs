@@ -2,12 +2,12 @@
 //!
 //! [`Condition`] is a coarse projection of the engine's [`ServerStatus`], which does the classifying.
 
-use super::membership::member_kind;
 use raftbank_bank::base::ServerId;
+use raftbank_bank::disk::order::Seat;
 use raftbank_sim::sim::view::stored_term;
 use raftbank_sim::sim::{Node, World};
 use raftbank_view::{ClusterView, ServerView};
-use raftbank_why::server_state::{Activity, MemberKind, Outage, ServerStatus};
+use raftbank_why::server_state::{Activity, Outage, ServerStatus};
 use std::fmt;
 
 /// A server's role, or the reason why it is down. A pre-candidate counts as a follower.
@@ -30,13 +30,13 @@ pub enum Condition {
 
 impl Condition {
     pub(crate) fn from_status(status: &ServerStatus) -> Self {
-        match (&status.activity, status.member) {
+        match (&status.activity, status.seat) {
             (Activity::Down(outage), _) => Self::from_outage(outage),
             (Activity::Unknown, _) => Self::Unknown,
             (Activity::Candidate { .. }, _) => Self::Candidate,
             (activity, _) if activity.is_leader() => Self::Leader,
-            (_, MemberKind::NonMember) => Self::Outsider,
-            (_, MemberKind::Learner) => Self::Learner,
+            (_, Seat::Outsider) => Self::Outsider,
+            (_, Seat::Learner) => Self::Learner,
             _ => Self::Follower,
         }
     }
@@ -44,9 +44,7 @@ impl Condition {
     /// Returns a server's condition in a `ClusterView`, which may come from a simulation or from
     /// log files.
     pub(crate) fn in_view(view: &ClusterView, server: &ServerView) -> Self {
-        let mut status = ServerStatus::in_view(view, server);
-        status.member = member_kind(view, server);
-        Self::from_status(&status)
+        Self::from_status(&ServerStatus::in_view(view, server))
     }
 
     pub(crate) fn of(world: &World, id: ServerId, node: &Node) -> Self {

@@ -7,7 +7,6 @@ use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, World};
 use raftbank_text::plural;
 use raftbank_view::{ClusterView, ServerView, Tally};
-use raftbank_why::server_state::MemberKind;
 
 /// Returns the action that removes a server from the cluster, if it is a member and others remain.
 pub(crate) fn remove_member(world: &World, id: ServerId) -> Option<Action> {
@@ -25,26 +24,6 @@ pub(crate) fn members_for<'a>(
     let followed = server.leader.flatten().and_then(|id| view.server(id));
     let leader = followed.filter(|leader| leader.role == Some(Role::Leader));
     leader.and_then(|leader| leader.members.as_ref()).or_else(|| view.members())
-}
-
-/// Returns a server's place in the membership that it is shown with.
-pub(crate) fn member_kind(view: &ClusterView, server: &ServerView) -> MemberKind {
-    // Without a leader, the newest membership may be uncommitted, and others may still need this vote.
-    let is_voter_for = |other: &ServerView| {
-        other.id != server.id
-            && other
-                .members
-                .as_ref()
-                .is_some_and(|members| members.is_joint() && members.is_voter(server.id))
-    };
-    if view.leader().is_none() && view.up().any(is_voter_for) {
-        return MemberKind::Voter;
-    }
-    match members_for(view, server) {
-        Some(members) if !members.contains(server.id) => MemberKind::NonMember,
-        Some(members) if !members.is_voter(server.id) => MemberKind::Learner,
-        _ => MemberKind::Voter,
-    }
 }
 
 /// Lists a configuration block's members in one or two lines: `old S1 S2 S3` and `new S1 S2 S4`.

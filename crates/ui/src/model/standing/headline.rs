@@ -5,10 +5,10 @@
 //! only a moment, such as candidates and messages, so the headline changes seldom.
 
 use super::chain::is_on_other_chain;
-use super::{Contacts, Needs, leader_in};
+use super::{Needs, leader_in};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Down, World};
-use raftbank_view::{ClusterView, LinkFault, Status};
+use raftbank_view::{ClusterView, Contacts, LinkFault, Status};
 use raftbank_why::Question;
 
 /// The least loss of messages that the headline reports.
@@ -22,7 +22,7 @@ pub(crate) struct Headline {
     pub rivals: Vec<ServerId>,
     /// The members that take no part, grouped by the reason. There may be none.
     pub absent: Vec<(Absence, Vec<ServerId>)>,
-    /// The number of members.
+    /// The number of members, with those that an uncommitted change adds or removes.
     pub members: usize,
     /// Whether there are servers that are no members.
     pub has_outsiders: bool,
@@ -108,7 +108,8 @@ impl Headline {
 
     /// Like [`Self::of`], for a caller that already has the world's view.
     pub(crate) fn in_view(world: &World, view: &ClusterView) -> Self {
-        let members: Vec<ServerId> = view.members().into_iter().flat_map(|all| all.all()).collect();
+        let servers = view.servers.iter().map(|server| server.id);
+        let members: Vec<ServerId> = servers.filter(|id| view.is_member(*id)).collect();
 
         let able = leader_in(world, view, Needs::CanCommit).map(|leader| leader.id());
         // The anchor is a server on the side that can go on: the leader, or else one that can be
@@ -211,7 +212,7 @@ fn without_able_leader(
     {
         return Claim::TooDamaged(servers);
     }
-    if let Some(claim) = leader.and_then(|leader| unanswered(view, leader)) {
+    if let Some(claim) = unanswered(view) {
         return claim;
     }
     // `MajorityWithoutLeader` holds both before and after a leader that is cut off steps down, so
@@ -231,18 +232,12 @@ fn without_able_leader(
 }
 
 /// Returns the claim about a leader that a majority follows, but whose answers do not reach it.
-fn unanswered(view: &ClusterView, leader: ServerId) -> Option<Claim> {
-    let term = |id| view.server(id).and_then(|server| server.term);
-    let Contacts { mut listeners, heard } = Contacts::of(view, leader)?;
+fn unanswered(view: &ClusterView) -> Option<Claim> {
+    let leader = view.unanswered_leader()?;
+    let Contacts { listeners, heard } = view.contacts(leader)?;
     let (answering, others): (Vec<_>, Vec<_>) =
         heard.others(leader).into_iter().partition(|id| listeners.counted.contains(id));
-    listeners.counted.retain(|id| term(*id) <= term(leader));
-    let hears_others = !others.is_empty();
-    (view.is_running(leader) && listeners.is_quorum()).then_some(Claim::Unanswered {
-        leader,
-        answering,
-        hears_others,
-    })
+    Some(Claim::Unanswered { leader, answering, hears_others: !others.is_empty() })
 }
 
 /// Returns the servers whose lost blocks prevent an election, if they do.

@@ -2,10 +2,10 @@
 
 use super::awaited::{Awaited, members_in_reach};
 use super::{Headline, can_extend};
-use raftbank_bank::base::{ServerId, Set};
+use raftbank_bank::base::ServerId;
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::World;
-use raftbank_view::{ClusterView, LinkFault, Tally};
+use raftbank_view::{ClusterView, Tally};
 
 /// What a caller needs of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,32 +80,5 @@ fn meets(world: &World, view: &ClusterView, leader: &Server, needs: Needs) -> bo
         Needs::AllMembers { except } => {
             also(Needs::Settled { except }) && Headline::in_view(world, view).absent.is_empty()
         }
-    }
-}
-
-/// The running voters that are linked to a server, by direction. A voter counts itself in both.
-pub(crate) struct Contacts {
-    /// Those that hear it.
-    pub listeners: Tally,
-    /// Those that it hears.
-    pub heard: Tally,
-}
-
-impl Contacts {
-    pub(crate) fn of(view: &ClusterView, id: ServerId) -> Option<Self> {
-        let members = view.server(id)?.members.as_ref()?;
-        let passes = |from, to| view.link_fault(from, to) != Some(LinkFault::Cut);
-        let count = |is_linked: &dyn Fn(ServerId) -> bool| {
-            Tally::of(members, |other| other == id || (view.is_running(other) && is_linked(other)))
-        };
-        Some(Self {
-            listeners: count(&|other| passes(id, other)),
-            heard: count(&|other| passes(other, id)),
-        })
-    }
-
-    /// Returns the voters that hear the server, but whose answers are lost.
-    pub(crate) fn unheard(&self) -> Set<ServerId> {
-        self.listeners.counted.difference(&self.heard.counted).copied().collect()
     }
 }

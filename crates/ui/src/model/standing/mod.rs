@@ -40,7 +40,7 @@ mod tests;
 pub(crate) use awaited::Awaited;
 pub(crate) use chain::{BankChain, can_extend, is_paid_in, newest_committed, paid};
 pub(crate) use headline::{Absence, Claim, Headline, Spoiled};
-pub(crate) use leader::{Contacts, Needs, leader, leader_id, leader_in};
+pub(crate) use leader::{Needs, leader, leader_id, leader_in};
 pub(crate) use money::{Expected, Loss, LossKind, Losses, violation_about_money};
 
 use raftbank_bank::base::Membership;

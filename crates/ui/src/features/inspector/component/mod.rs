@@ -76,8 +76,8 @@ pub(crate) fn InspectorView(props: &Props) -> Html {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
             </h1>
+            <>{ for inspector.remarks.iter().map(|text| html! { <p class="because">{ text }</p> }) }</>
             { decisions(inspector, send) }
-            <>{ for inspector.extensions.iter().map(|text| html! { <p class="because">{ text }</p> }) }</>
             { children.clone() }
             { sections::facts(inspector, send) }
             { sections::logs(inspector, send) }

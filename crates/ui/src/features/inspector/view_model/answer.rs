@@ -6,7 +6,7 @@ use crate::features::inspector::{ActionButton, Cause, Inspector, Subject};
 use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::model::command::Command;
 use crate::model::queries::voters_up;
-use crate::model::standing::{Needs, leader, members};
+use crate::model::standing::{Needs, leader, members, running};
 use crate::text::prose::{number, quorum_size};
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Simulation, World};
@@ -48,11 +48,11 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
         Question::Request(id) => (id.to_string(), String::new()),
     };
 
-    // The causes are collapsed at first, so an extension is named apart from them.
-    let (mut causes, mut extensions) = (Vec::new(), Vec::new());
+    // The causes are collapsed at first, so a hindrance or an extension is named apart from them.
+    let (mut causes, mut remarks) = (Vec::new(), Vec::new());
     for reason in &answer.reasons {
-        if reason.is_about_extension() {
-            extensions.push(reason.text.clone());
+        if reason.is_hindrance || reason.is_about_extension() {
+            remarks.push(reason.text.clone());
         } else {
             add_causes(reason, trace, DEPTH, &mut causes);
         }
@@ -62,13 +62,13 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
     causes.sort_by_key(|cause| cause.at.as_ref().map_or(u64::MAX, |at| at.event));
     let start_again = papers_raft(world, &answer.reasons)
         .map(|start| ActionButton::show(TRY_PAPERS_RAFT, vec![Command::Why(None), start]));
-    let actions = remedies(&answer).chain(start_again).collect();
+    let actions = remedies(world, &answer).chain(start_again).collect();
     let inspector = Inspector::only(Subject::Answer, name, explanation);
     let decisions = match question {
         Question::Server(id) => server::decisions(simulation, *id),
         _ => Vec::new(),
     };
-    Inspector { decisions, extensions, causes, actions, latency: answer.path, ..inspector }
+    Inspector { decisions, remarks, causes, actions, latency: answer.path, ..inspector }
 }
 
 /// Flattens a reason and those behind it into `causes`, down to `depth` levels.
@@ -120,7 +120,7 @@ fn nobody_leads(world: &World) -> String {
     }
 
     // An election is possible, so it either has not started or is under way.
-    let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());
+    let candidates = running(world).filter(|server| !server.raft().votes().is_empty());
     let candidates: Vec<ServerId> = candidates.map(|server| server.id()).collect();
     match candidates.as_slice() {
         [] => "There is no leader yet. The first server to time out starts an election.".to_owned(),

@@ -46,7 +46,7 @@ pub(crate) fn of(
     }
     let mut inspector =
         Inspector::only(Subject::Block, name, explain(simulation, id, index, &answer.claim));
-    inspector.actions = remedies(&answer).collect();
+    inspector.actions = remedies(world, &answer).collect();
     inspector.question = Some(question);
 
     // The inspector does not repeat a chain that the workspace, the panel of detailed views,

@@ -73,7 +73,7 @@ impl Inspector {
         let causes = self.causes.iter_mut().map(|cause| &mut cause.text);
         let facts = self.facts.iter_mut().map(|fact| &mut fact.value);
         let paper = self.paper.iter_mut().flat_map(InPaper::texts);
-        let sentences = causes.chain(facts).chain(paper).chain(&mut self.extensions);
+        let sentences = causes.chain(facts).chain(paper).chain(&mut self.remarks);
         let sentences = sentences.chain(&mut self.next).chain([&mut self.explanation]);
         sentences.for_each(|sentence| *sentence = typeset(sentence));
         self

@@ -2,6 +2,7 @@
 
 use super::request_history::{causes, cut_off};
 use crate::features::inspector::{ActionButton, Copies, Inspector, Subject};
+use crate::features::remedy;
 use crate::model::command::{Command, Download};
 use crate::model::queries::{block_copies, is_refused_in};
 use crate::model::selection::Selection;
@@ -51,12 +52,14 @@ pub(crate) fn of(simulation: &Simulation, id: RequestId) -> Inspector {
     };
     let causes = causes(&progress, trace, stuck_at.and_then(|server| cut_off(simulation, server)));
     let explanation = explain(simulation, state, &answer);
+    let hindrances = answer.reasons.iter().filter(|reason| reason.is_hindrance);
     Inspector {
         request: Some(RequestSummary::of(state)),
         copies: block.map(|block| copies_of(simulation, block)),
         causes,
+        remarks: hindrances.map(|reason| reason.text.clone()).collect(),
         next: next(world, state, &progress, stuck_at, is_refused),
-        actions: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
+        actions: remedies(world, &answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
         latency: answer.path,
         ..Inspector::only(kind, name, explanation)
     }
@@ -79,11 +82,11 @@ pub(crate) fn receipt(world: &World, id: RequestId) -> Option<ActionButton> {
 }
 
 /// Turns an answer's remedies into buttons. The first is the primary one.
-pub(crate) fn remedies(answer: &Answer) -> impl Iterator<Item = ActionButton> {
+pub(crate) fn remedies(world: &World, answer: &Answer) -> impl Iterator<Item = ActionButton> {
     let remedies = answer.remedies.iter().enumerate();
     remedies.map(|(position, remedy)| {
-        let words = remedy.text.trim_end_matches('.');
-        let button = ActionButton::act(words, remedy.actions.clone());
+        let (label, command) = remedy::button(world, remedy);
+        let button = ActionButton::show(label, vec![command]);
         if position == 0 { button.best() } else { button }
     })
 }

@@ -13,6 +13,7 @@ const MODULES: &[&str] = &[
     "../../../why/src/decision/wording/mod.rs",
     "../../../why/src/decision/wording/replication.rs",
     "../../../why/src/decision/wording/request.rs",
+    "../../../why/src/hindrance.rs",
     "../model/queries/loss_text.rs",
     "attacks/attack.rs",
     "attacks/definition.rs",

@@ -12,6 +12,7 @@
 //! no moment reaches fails the test: reach it, or delete it. Only the default seed has to reach all.
 
 mod facts;
+mod hindrances;
 mod kinds;
 mod promises;
 mod sentences;
