@@ -111,6 +111,10 @@ impl Controller {
         self.cancel_loading();
         self.show_tool(None);
         self.screen.state.panel = None;
+        // Uncovered, another student's lesson would open afresh, and cancel the load of the address.
+        if self.homework.is_lesson_outdated && self.lesson().is_some() {
+            self.close_imported();
+        }
         self.switch(|session| session.follow_address(address, entry))
     }
 

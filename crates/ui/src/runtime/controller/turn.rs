@@ -181,6 +181,10 @@ impl Controller {
 
     /// Opens the lesson again, without the last student's answers, moves and result.
     fn reopen_lesson_afresh(&mut self) {
+        // A lesson that was left can come back, and is still outdated then.
+        if self.lesson().is_none() {
+            return;
+        }
         self.homework.is_lesson_outdated = false;
         let is_own = self.is_own_work();
         let Some(player) = self.lesson().filter(|player| is_own && player.is_homework()) else {

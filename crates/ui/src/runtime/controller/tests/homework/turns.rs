@@ -171,6 +171,38 @@ fn the_last_students_win_on_screen_is_not_the_next_ones() {
     assert_eq!(tab.handed_in(), []);
 }
 
+/// Returns a tab in which Ben has just begun, with Ada's answered question behind the panel.
+fn ben_over_adas_lesson() -> Controller {
+    let mut tab = open();
+    tab.open_lesson(TERMS, QUESTION);
+    tab.choose("Answer 1");
+    tab.open_panel();
+    tab.send(Command::Workbook(WorkbookCommand::Ask));
+    tab.begin_as("Ben");
+    tab
+}
+
+#[test]
+fn the_last_students_lesson_cancels_nothing_that_the_next_one_opens() {
+    for address in ["#lesson=who_may_lead", "#run=1.abc"] {
+        let mut tab = ben_over_adas_lesson();
+        tab.follow_address(address, None);
+        let ticket = tab.begin_opening();
+        tab.refresh();
+        assert!(tab.session.is_wanted(ticket), "{address}");
+        assert!(tab.lesson().is_none(), "nothing can be answered in Ada's lesson meanwhile");
+    }
+}
+
+#[test]
+fn the_last_students_lesson_comes_back_without_their_answer() {
+    let mut tab = ben_over_adas_lesson();
+    tab.follow_address("", None);
+    tab.refresh();
+    tab.send(Command::Undo);
+    assert!(tab.player().is_asking());
+}
+
 #[test]
 fn a_lesson_from_learn_opens_at_the_chosen_students_step() {
     let (browser, mut ada) = after_ada();
