@@ -20,7 +20,8 @@ const CONTROLS: &str = "button, a, summary, [role=button], [data-server]";
 /// The attributes that, with its text, make up what a control says.
 const STATES: [&str; 4] = ["aria-label", "aria-expanded", "aria-pressed", "aria-checked"];
 
-pub(super) fn guard() -> impl Fn(Event) + Clone {
+/// Returns the listener for all [`EVENTS`]. It calls `report` when it keeps a press from a control.
+pub(super) fn guard(report: impl Fn() + Clone) -> impl Fn(Event) + Clone {
     let first = Rc::new(RefCell::new(None));
     let is_mouse = Rc::new(Cell::new(true));
     move |event| {
@@ -38,6 +39,9 @@ pub(super) fn guard() -> impl Fn(Event) + Clone {
         };
         if first.borrow().as_ref().is_some_and(|first| press.is_stray_after(first)) {
             discard(&event);
+            if event.type_() == "click" && press.control.is_some() {
+                report();
+            }
         } else {
             first.replace((event.type_() == "click").then_some(press));
         }

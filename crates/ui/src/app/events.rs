@@ -142,7 +142,13 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     }
 }
 
-pub(crate) fn guard_double_presses() -> [Listener; 4] {
-    let guard = double_press::guard();
+pub(crate) fn guard_double_presses(runtime: &Runtime) -> [Listener; 4] {
+    let runtime = runtime.clone();
+    let guard = double_press::guard(move || {
+        runtime.with(|driver| {
+            driver.controller.report_ignored_press();
+            driver.redraw();
+        });
+    });
     double_press::EVENTS.map(|event| listen_in_phase(event, true, guard.clone()))
 }

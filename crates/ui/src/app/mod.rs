@@ -91,7 +91,7 @@ pub(crate) fn App() -> Html {
                 events::watch_keys(&opened, palette, find),
                 events::blur_after_clicks(),
                 events::close_popups(),
-                events::guard_double_presses(),
+                events::guard_double_presses(&opened),
             );
             let dropped = events::watch_drops(&opened);
             let touched = events::wake_on_input(&opened);
@@ -220,7 +220,7 @@ pub(crate) fn App() -> Html {
                     <section class="sidebar tool-menu" aria-label="More">{ menu::sheet(&choose) }</section>
                 }
             } else if let Some(Tool::Race(fragment)) = &page.tool {
-                <RacePage fragment={fragment.clone()} width={page.compare_width} top={top.clone()}
+                <RacePage fragment={fragment.clone()} width={page.compare_width} top={top.clone()} {is_sharing}
                     sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
             } else if let Some(learn) = &page.learn {
                 <main key="learn" class="page">

@@ -39,17 +39,14 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     };
     // Compare and the race (a simulated double-spend attack) share a button. A lesson's step that
     // shows Compare does not count.
-    let compared = page.compare.as_ref().filter(|view| !view.is_in_lesson);
+    let is_compared = page.compare.as_ref().is_some_and(|view| !view.is_in_lesson);
     let is_racing = matches!(page.tool, Some(Tool::Race(_)));
     let is_changing = matches!(page.tool, Some(Tool::Change(_)));
     let is_grading = matches!(page.tool, Some(Tool::Grade(_)));
     let change = if is_changing { Command::Display(Display::Page) } else { Command::Change(None) };
-    let is_comparing = compared.is_some() || is_racing;
-    let compare =
-        if is_comparing { Command::Return } else { Command::Compare(CompareCommand::Open) };
-    // The button that leaves a comparison or Learn is named for where it returns to.
-    let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
-    let return_label = if is_over_lesson { "Lesson" } else { "Bank" };
+    let is_comparing = is_compared || is_racing;
+    let (back_label, back) = &page.return_button;
+    let compare = if is_comparing { back.clone() } else { Command::Compare(CompareCommand::Open) };
     let is_sharing = state.panel == Some(Panel::Share);
     let nav_button = |name: &'static str, class: &'static str, is_active: bool, command| {
         html! { <button {class} aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
@@ -97,19 +94,17 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                 { status_button(&page.status, state.panel == Some(Panel::Banks), send) }
             }
             <nav aria-label="Main">
-                if is_comparing {
-                    <button onclick={press(send, Command::Return)}>{ return_label }</button>
-                } else if is_changing {
-                    <button onclick={press(send, change.clone())}>{ "Bank" }</button>
-                } else if offers_tour {
+                if offers_tour {
                     <button class="tour" onclick={press(send, Command::OpenLesson(TOUR))}>{ "Take the tour" }</button>
                 } else {
-                    <button onclick={press(send, Command::Learn)}>{ return_label }</button>
+                    <button onclick={press(send, back.clone())}>{ *back_label }</button>
                 }
                 { nav_button("Learn", "to-learn", is_learning, Command::Learn) }
                 { nav_button("Compare", "to-compare", is_comparing, compare) }
                 { nav_button("Change Raft", "to-change", is_changing, change) }
-                { nav_button("Share", "to-share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
+                if page.tool.as_ref().is_none_or(Tool::has_link) {
+                    { nav_button("Share", "to-share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
+                }
             </nav>
             <button class="more-button" aria-label="More" aria-expanded={menu_is_open.to_string()} onclick={press(send, Command::Show((!menu_is_open).then_some(Panel::Menu)))}>
                 { if menu_is_open { Icon::Close.view() } else { Icon::Dots.view() } }

@@ -4,6 +4,9 @@
 //! whatever has taken the control's place. It counts only on a control that is made for quick presses,
 //! such as Step, and only while that still says the same.
 //!
+//! Browsers also count presses that are half a second apart as a double click, but whoever presses one
+//! control at that pace means each press. So a control that still says the same takes those too.
+//!
 //! Two presses of a key are always meant, so any control that still says the same takes both.
 
 use crate::widgets::geometry::Point;
@@ -11,6 +14,9 @@ use crate::widgets::geometry::Point;
 /// The real time in milliseconds, and the distance in pixels, within which two presses are one.
 const INTERVAL_MS: f64 = 500.0;
 const REACH: f64 = 24.0;
+
+/// The real time in milliseconds after which a second press on the same control is meant.
+const REPEAT_MS: f64 = 300.0;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Press {
@@ -49,8 +55,9 @@ impl Press {
             _ => self.at_ms - first.at_ms < INTERVAL_MS && self.place.distance(first.place) < REACH,
         };
         // A double click beside all controls selects text.
-        let may_repeat =
-            self.input == Input::Key || self.control.as_ref().is_none_or(|control| control.repeats);
+        let may_repeat = self.input == Input::Key
+            || self.at_ms - first.at_ms >= REPEAT_MS
+            || self.control.as_ref().is_none_or(|control| control.repeats);
         is_second_half && !(may_repeat && self.control == first.control)
     }
 }
@@ -82,6 +89,17 @@ mod tests {
             let second = press(at_ms, x, input, "Heal");
             let first = press(0.0, 0.0, input, "Partition");
             assert_eq!(second.is_stray_after(&first), is_stray, "{second:?}");
+        }
+    }
+
+    #[test]
+    fn presses_at_a_steady_pace_all_count_on_a_control_that_stays_the_same() {
+        for input in [Click(2), Click(3), Tap] {
+            let is_stray = |first, second| {
+                press(400.0, 0.0, input, second).is_stray_after(&press(0.0, 0.0, input, first))
+            };
+            assert!(!is_stray("Pay", "Pay"), "{input:?}");
+            assert!(is_stray("Partition", "Heal"), "{input:?}");
         }
     }
 

@@ -138,6 +138,16 @@ pub(crate) enum Tool {
     Grade(Rc<str>),
 }
 
+impl Tool {
+    /// Whether *Share* gives a link to what the tool shows. A class and logs are other people's data.
+    pub(crate) fn has_link(&self) -> bool {
+        match self {
+            Self::Lab(_) | Self::Change(_) | Self::Race(_) => true,
+            Self::Grade(_) | Self::LogViewer => false,
+        }
+    }
+}
+
 /// The part of the page that an address leads to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Destination {

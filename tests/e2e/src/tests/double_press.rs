@@ -10,26 +10,29 @@ const PAY: &str = ".three > :first-child";
 const CARD_PAY: &str = "form.pay [type=submit]";
 const AMOUNT: &str = "form.pay input";
 
-/// Script for one click on an element, with its number within a double click.
-const CLICK: &str = "
-    const [selector, detail] = arguments;
-    document.querySelector(selector).dispatchEvent(new MouseEvent('click', { detail, bubbles: true }));";
+/// Script for clicks on an element, each as its number within a row of clicks and its time.
+const CLICKS: &str = "
+    const [selector, clicks] = arguments;
+    for (const [detail, value] of clicks) {
+      const click = new MouseEvent('click', { detail, bubbles: true });
+      document.querySelector(selector).dispatchEvent(Object.defineProperty(click, 'timeStamp', { value }));
+    }";
 
-/// A double click pays once and does not undo itself. Two separate clicks pay twice.
+/// A double click pays once, says so, and does not undo itself. Clicks at a steady pace each pay.
 pub(crate) async fn a_double_click_acts_once(page: &Page) {
     page.pause().await;
-    let click = async |place: u8, number: u8| {
-        page.run(CLICK, vec![format!(".three > :nth-of-type({place})").into(), number.into()]).await
+    let click = async |place: u8, clicks: Value| {
+        page.run(CLICKS, vec![format!(".three > :nth-of-type({place})").into(), clicks]).await
     };
-    click(1, 1).await;
-    click(1, 2).await;
-    click(1, 1).await;
+    click(1, json!([[1, 0], [2, 150]])).await;
+    page.sidebar().shows("Two quick presses count as one.").await;
+    click(1, json!([[1, 1000], [2, 1400], [3, 1800]])).await;
     page.run("return raftbank.run(3000).then(() => null)", vec![]).await;
-    assert_eq!(page.balance("Bob").await, Some(120));
+    assert_eq!(page.balance("Bob").await, Some(140));
 
-    click(3, 1).await;
+    click(3, json!([[1, 3000]])).await;
     page.action("Heal the network").appears().await;
-    click(3, 2).await;
+    click(3, json!([[2, 3400]])).await;
     assert_ne!(page.state().await["channel"]["groups"], Value::Null);
 }
 

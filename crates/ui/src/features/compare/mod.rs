@@ -50,8 +50,6 @@ pub(crate) struct CompareView {
     pub content: Content,
     /// Whether a lesson's step shows it. The lesson then has the sidebar and the controls.
     pub is_in_lesson: bool,
-    /// Whether leaving it returns to a lesson.
-    pub is_from_lesson: bool,
     /// The open payment form.
     pub form: Option<PayForm>,
 }

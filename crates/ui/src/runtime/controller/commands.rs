@@ -48,9 +48,7 @@ pub(crate) enum BrowserRequest {
 impl Controller {
     /// Executes a command, as far as that is possible without a browser.
     pub(crate) fn execute(&mut self, command: Command) -> Sequel {
-        // First close whatever would hide the command's result. `Return` needs to know afterwards
-        // whether that was the race, the tool that simulates a double-spend attack.
-        let was_racing = matches!(self.navigation.tool, Some(Tool::Race(_)));
+        // First close whatever would hide the command's result.
         if let Some(room) = Room::for_command(&command) {
             self.note_press();
             self.make_room(room, &command);
@@ -58,10 +56,10 @@ impl Controller {
                 return Sequel::Refresh;
             }
         }
-        self.route(command, was_racing)
+        self.route(command)
     }
 
-    fn route(&mut self, command: Command, was_racing: bool) -> Sequel {
+    fn route(&mut self, command: Command) -> Sequel {
         use BrowserRequest as Request;
         use Sequel::ForBrowser;
         match command {
@@ -141,7 +139,7 @@ impl Controller {
             Command::Tamper(command) => self.tamper_by_hand(command),
             Command::PlayLogs(start) => self.play_logs(*start),
             Command::CancelLoading => self.cancel_loading(),
-            Command::Return => self.leave(was_racing),
+            Command::Return => self.leave(),
             Command::Reset { seed } => self.execute_in_session(SessionCommand::StartAgain { seed }),
             Command::ResetWith(config) => {
                 self.execute_in_session(SessionCommand::StartWith(config))

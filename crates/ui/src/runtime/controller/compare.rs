@@ -323,7 +323,6 @@ impl Controller {
             other_run,
             content,
             is_in_lesson: kind.lesson().is_some(),
-            is_from_lesson: self.compared_lesson().is_some(),
             form: self.pay_form(),
         })
     }

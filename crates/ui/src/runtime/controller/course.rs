@@ -103,24 +103,14 @@ impl Controller {
         if let Origin::Compare { from_lesson } = run.origin { from_lesson } else { None }
     }
 
-    /// Handles *Leave*. Compare and the race (the simulated double-spend attack) return to the
-    /// lesson that opened them, and everything else to the user's own bank.
-    pub(super) fn leave(&mut self, was_racing: bool) {
-        match self.session.run.kind {
-            RunKind::Compare(..) if let Some(name) = self.compared_lesson() => {
-                self.begin_lesson(name)
-            }
-            // The race only covered the lesson.
-            RunKind::Lesson(_) if was_racing => {}
-            RunKind::Own
-            | RunKind::Imported(_)
-            | RunKind::Compare(..)
-            | RunKind::Lesson(_)
-            | RunKind::Sandbox(_) => {
-                self.cancel_loading();
-                self.execute_in_session(SessionCommand::Return);
-            }
+    /// Handles *Leave*. Compare returns to the lesson that opened it, and everything else to the
+    /// user's own bank.
+    pub(super) fn leave(&mut self) {
+        if let Some(name) = self.compared_lesson() {
+            return self.begin_lesson(name);
         }
+        self.cancel_loading();
+        self.execute_in_session(SessionCommand::Return);
     }
 
     pub(super) fn edit_lesson(&mut self) {

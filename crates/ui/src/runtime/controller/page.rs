@@ -13,6 +13,7 @@ use crate::features::learn::Learn;
 use crate::features::logs::LogRows;
 use crate::features::narrator::Narration;
 use crate::features::race::branches::RaceView;
+use crate::features::run_kind::RunKind;
 use crate::features::settings::SettingsSummary;
 use crate::features::share::print::Printout;
 use crate::features::share::{Share, window_title};
@@ -22,6 +23,7 @@ use crate::features::timeline::TimelineBar;
 use crate::features::timeline::clock_note::ClockNote;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
+use crate::model::command::Command;
 use crate::model::queries::rules;
 use crate::model::selection::UiState;
 use crate::model::standing::members;
@@ -81,6 +83,8 @@ pub(crate) struct PageModel {
     pub notice: Option<Rc<str>>,
     /// The tool that is shown instead of the bank.
     pub tool: Option<Tool>,
+    /// The label and the command of the button that leaves Compare, Learn or a tool.
+    pub return_button: (&'static str, Command),
     pub display: Display,
     /// Whether this is the full page on a narrow screen.
     pub is_narrow: bool,
@@ -150,6 +154,22 @@ impl Controller {
         })
     }
 
+    /// Returns the button that leaves Compare, Learn or a tool, which is named for where it leads.
+    fn return_button(&self) -> (&'static str, Command) {
+        let uncover = match self.navigation.tool {
+            Some(_) => Command::Display(Display::Page),
+            None => Command::Show(None),
+        };
+        match self.session.run.kind {
+            RunKind::Compare(..) => {
+                let label = if self.compared_lesson().is_some() { "Lesson" } else { "Bank" };
+                (label, Command::All(vec![uncover, Command::Return]))
+            }
+            RunKind::Lesson(_) => ("Lesson", uncover),
+            RunKind::Own | RunKind::Imported(_) | RunKind::Sandbox(_) => ("Bank", uncover),
+        }
+    }
+
     /// Builds the page around details that may be a few frames old.
     pub(crate) fn page_with(&self, details: Details) -> PageModel {
         let (run, world) = (&self.session.run, self.simulation().world());
@@ -192,6 +212,7 @@ impl Controller {
             learn: self.learn().map(Rc::new),
             notice: self.screen.notice.clone(),
             tool: self.navigation.tool.clone(),
+            return_button: self.return_button(),
             display: self.screen.display,
             is_narrow: self.is_narrow(),
             controls: Rc::default(),

@@ -15,6 +15,14 @@ impl Controller {
         self.act(action);
     }
 
+    /// Says that a press was taken for the second half of a double press, unless the first half has
+    /// a notice of its own.
+    pub(crate) fn report_ignored_press(&mut self) {
+        if self.screen.notice.is_none() {
+            self.show_notice("two quick presses count as one");
+        }
+    }
+
     /// Closes what would hide an action's result. An inspector of the action's own subject shows
     /// that result, and stays. So does everything for the actions that only it or a panel offers.
     fn make_room_for(&mut self, action: &Action) {

@@ -144,7 +144,7 @@ impl Controller {
         }
         let closes = |tool: &Tool| match room.closes_tool {
             ClosedTools::None => false,
-            ClosedTools::WithoutLink => !matches!(tool, Tool::Lab(_) | Tool::Change(_)),
+            ClosedTools::WithoutLink => !tool.has_link(),
             ClosedTools::AllButLab => !matches!(tool, Tool::Lab(_)),
             ClosedTools::All => true,
         };

@@ -3,6 +3,7 @@
 //! succeed.
 
 pub(crate) mod picture;
+mod share;
 mod sidebar;
 
 use super::RaceOptions;
@@ -18,6 +19,7 @@ use crate::widgets::press::press;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use raftbank_nakamoto::Tally;
 use raftbank_text::sentence;
+use share::ShareRace;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -35,6 +37,8 @@ pub(crate) struct Props {
     pub width: u32,
     /// The top bar.
     pub top: Html,
+    /// Whether *Share* in the top bar is pressed.
+    pub is_sharing: bool,
     /// Content that replaces the sidebar's own, such as the menu on a phone.
     pub sidebar: Option<Html>,
     pub send: Callback<Command>,
@@ -146,7 +150,11 @@ impl Component for RacePage {
                     <>{ for self.tally.map(|tally| sidebar::result(tally, self.watch.options)) }</>
                 </Pane>
                 <aside class="sidebar" aria-label="Sidebar" data-mode="race">
-                    { props.sidebar.clone().unwrap_or_else(|| sidebar::view(self, &race.headline, tell, &props.send)) }
+                    if props.is_sharing {
+                        <ShareRace options={self.watch.options} send={&props.send} />
+                    } else {
+                        { props.sidebar.clone().unwrap_or_else(|| sidebar::view(self, &race.headline, tell, &props.send)) }
+                    }
                 </aside>
             </main>
         }

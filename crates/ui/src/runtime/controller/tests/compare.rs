@@ -6,6 +6,8 @@ use crate::features::compare::Content;
 use crate::features::compare::steps::STEPS;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
+use crate::model::selection::Panel;
+use crate::platform::address::Tool;
 use crate::runtime::controller::Controller;
 use crate::testing::at;
 
@@ -85,4 +87,34 @@ fn the_own_run_is_known_by_its_origin_and_not_by_its_name() {
 
     tab.import(&tab.controller.run_for_export().to_json(), Origin::Link);
     assert_eq!(other_run(tab).as_deref(), Some("Your run"));
+}
+
+#[test]
+fn the_return_button_leads_to_the_place_that_it_names() {
+    for cover in [Command::Change(None), Command::Race(None), Command::Learn] {
+        let mut in_lesson = open();
+        in_lesson.open_lesson("terms", 1);
+        for (mut controller, place) in
+            [(open(), "Bank"), (in_steps(), "Bank"), (in_lesson, "Lesson")]
+        {
+            controller.send(cover.clone());
+            let (label, back) = controller.page().return_button;
+            assert_eq!(label, place, "{cover:?}");
+            controller.send(back);
+            let page = controller.page();
+            assert!(page.tool.is_none() && page.learn.is_none(), "{cover:?} over {place}");
+            assert_eq!(controller.session.run.kind.is_own(), place == "Bank", "{cover:?}");
+            assert_eq!(page.narration.is_lesson(), place == "Lesson", "{cover:?}");
+        }
+    }
+}
+
+#[test]
+fn the_race_stays_open_while_it_is_shared() {
+    let mut controller = in_steps();
+    controller.send(Command::Race(None));
+    controller.send(Command::Show(Some(Panel::Share)));
+    let page = controller.page();
+    assert!(matches!(page.tool, Some(Tool::Race(_))));
+    assert_eq!(page.state.panel, Some(Panel::Share));
 }
