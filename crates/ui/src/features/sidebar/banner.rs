@@ -121,8 +121,8 @@ pub(crate) fn footer(banners: &[Banner]) -> Option<Footer> {
 fn kept_footer(banner: &Banner) -> Option<Footer> {
     let Banner::Kept(id) = *banner else { return None };
     let buttons = vec![
-        FooterButton::new("Delete them", ButtonStyle::Bare, Command::DeleteKept(id)),
-        FooterButton::new("Open them", ButtonStyle::Button, Command::OpenKept(id)),
+        FooterButton::new("Delete", ButtonStyle::Bare, Command::DeleteKept(id)),
+        FooterButton::new("Open", ButtonStyle::Button, Command::OpenKept(id)),
     ];
     Some(Footer::new("This tab has kept your unsaved moves.", buttons))
 }

@@ -101,8 +101,7 @@ fn moves_without_an_entry_are_offered_until_they_are_opened_or_deleted() {
         tab
     };
     let cases: [&dyn Fn() -> Tab; 3] = [&in_hidden_branch, &in_second_tab, &behind_new_entry];
-    for (case, button) in cases.iter().flat_map(|case| [(case, "Open them"), (case, "Delete them")])
-    {
+    for (case, button) in cases.iter().flat_map(|case| [(case, "Open"), (case, "Delete")]) {
         let mut tab = case();
         tab.reload();
         tab.reload();
@@ -111,7 +110,7 @@ fn moves_without_an_entry_are_offered_until_they_are_opened_or_deleted() {
         tab.press(button);
         let mut actions = runs(&tab).into_iter().flat_map(|run| run.actions);
         let has_crash = actions.any(|stamped| stamped.action.to_string() == "crash S2");
-        assert_eq!(has_crash, button == "Open them");
+        assert_eq!(has_crash, button == "Open");
         assert_eq!(tab.controller.session.kept.offered(), None);
     }
 }
