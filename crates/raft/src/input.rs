@@ -27,11 +27,9 @@ impl<E: Entry> Raft<E> {
             return;
         }
 
-        // While the leader is active, a vote request could only disrupt it, unless the leader asked
-        // for the election. It is refused before its term can depose anyone (dissertation §4.2.3).
+        // A vote request that could only disrupt is refused before its term can depose anyone.
         if let Message::RequestVote(request) = message
-            && !request.transfer
-            && self.has_active_leader(now)
+            && self.is_disruptive(from, request, now)
         {
             self.reply_to_request_vote(from, request, false);
             return;

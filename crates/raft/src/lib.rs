@@ -98,8 +98,8 @@
 //!   one snapshot after another. A new leader has retained nothing.
 //! - A new voter counts before it has caught up (dissertation §4.2.1). Add it as a learner first, and
 //!   watch its [`Progress`].
-//! - A removed server that never learns that its removal is committed keeps starting pre-votes, which
-//!   fail.
+//! - A removed server that never learns that its removal is committed keeps campaigning. The others
+//!   ignore it. Without pre-vote its term grows meanwhile, and costs an election if it is added again.
 
 // Items that only the Raftbank simulator needs are marked `doc(hidden)`.
 

@@ -8,8 +8,8 @@
 //!
 //! A follower collects chunks in memory, in any order, so any chunk may complete the snapshot. The
 //! snapshot then replaces the whole log. There is never a suffix to keep (paper, figure 13, step
-//! 6): a follower that has the snapshot's last entry lacks nothing before it, so it only advances
-//! its commit index and needs none of the bytes.
+//! 6): a follower that has the snapshot's last entry lacks nothing before it, so it needs none of
+//! the bytes.
 
 use super::log::Position;
 use super::membership::Memberships;
@@ -204,10 +204,9 @@ impl<E: Entry> Raft<E> {
             self.store_chunk(&chunk)
         } else {
             self.incoming = None;
-            // This server already has the snapshot's last entry. Snapshots hold only applied
-            // entries, so it is committed. The switch is off if servers sign, because a commit then
-            // needs more proof than the leader's word.
-            if self.switches.commit_from_snapshot {
+            // This server already has the snapshot's last entry. The next append tells it that the
+            // entry is committed.
+            if !self.switches.commit_only_by_append {
                 self.commit = self.commit.max(chunk.last.index);
             }
             chunk.total

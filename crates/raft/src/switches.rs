@@ -50,9 +50,6 @@ pub(crate) struct Switches {
     pub commit_by_entry_membership: bool,
     /// Commit only at an entry that a quorum has acknowledged by its own index.
     pub commit_by_same_entry: bool,
-    /// Take a leader's snapshot as evidence that its last entry is committed, if the log has that
-    /// entry. Otherwise the commit index waits for an append.
-    pub commit_from_snapshot: bool,
     /// Adopt the current term of a server that requests a pre-vote. Then no vote is cast more than
     /// one term above what a quorum has on disk, which bounds the terms in which a server may have
     /// voted before it lost its own disk.
@@ -73,6 +70,11 @@ pub(crate) struct Switches {
     /// Adopt no term from a pre-vote request whose log is behind. A removed server sends those for
     /// ever, and would spoil the next election.
     pub ignore_lagging_pre_vote: bool,
+    /// Keep a candidate that is no voter from disrupting the others (paper §6).
+    pub ignore_non_voters: bool,
+    /// Leave the commit index alone if a leader's snapshot turns out to be unnecessary. A caller
+    /// that doubts the leader's word then has only appends to guard.
+    pub commit_only_by_append: bool,
 }
 
 impl Switches {
@@ -87,13 +89,12 @@ impl Switches {
             term_increase: rules.is_on(Rule::TermIncrease),
             read_confirmation: rules.is_on(Rule::ReadConfirmation),
             joint_consensus: rules.is_on(Rule::JointConsensus),
-            assert_invariants: rules.off().all(|rule| Rule::EXTENSIONS.contains(&rule)),
+            assert_invariants: rules.are_safe(),
             pre_vote: rules.is_on(Rule::PreVote),
             check_quorum: rules.is_on(Rule::CheckQuorum),
             monotonic_log_end: accountable,
             commit_by_entry_membership: accountable,
             commit_by_same_entry: accountable,
-            commit_from_snapshot: !accountable,
             pre_vote_raises_term: accountable,
             persist_commit: true,
             cumulative_match: true,
@@ -101,6 +102,8 @@ impl Switches {
             pipeline_snapshots: true,
             removal_ends_campaign: true,
             ignore_lagging_pre_vote: true,
+            ignore_non_voters: true,
+            commit_only_by_append: true,
         };
         legacy::restrict_to_revision(current, rules)
     }

@@ -29,7 +29,7 @@ const FIRST_SET_ON: [(&str, Revision); 11] = [
 
 /// The revisions between which no bug was fixed that a [plain](is_plain) run can meet. They differ
 /// in its timing, so an honest solution may fit only its own.
-const ALIKE_IN_PLAIN_RUNS: RangeInclusive<Revision> = Revision(2)..=Revision(8);
+const ALIKE_IN_PLAIN_RUNS: RangeInclusive<Revision> = Revision(2)..=Revision(9);
 
 /// A winning run, while its actions are repeated at their times on today's engine.
 #[derive(Clone, Debug)]

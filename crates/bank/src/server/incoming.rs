@@ -8,9 +8,8 @@
 //! and would take it for the known block (Log Matching, paper §5.3). But a leader mines one block
 //! for each index, so the other can only come from a disk that was tampered with.
 //!
-//! A server *distrusts its chain* if it found at startup that someone had replaced the blocks on
-//! its disk. A *proof* is the signature or certificate that comes with a message if signatures are
-//! on.
+//! A server *distrusts its chain* if its disk did not hold the log that it had saved. A *proof* is
+//! the signature or certificate that comes with a message if signatures are on.
 
 use super::rejection::Rejection;
 use super::rules::check_indexes;
@@ -137,21 +136,14 @@ impl Server {
         chunk: &InstallSnapshot,
     ) -> Result<Option<Arc<Checkpoint>>, Rejection> {
         let Some(snapshot) = self.raft.completes(from, chunk) else { return Ok(None) };
-        let checkpoint = Checkpoint::of(&snapshot, &self.setup)?;
-
-        // Raft would take a matching term as proof that a replaced chain is committed.
-        if self.distrusts_chain()
-            && self.has_term(checkpoint.height(), checkpoint.block.term())
-            && self.block(checkpoint.height()).hash() != checkpoint.block.hash()
-        {
-            return Err(Rejection::ConflictInTerm);
-        }
-        Ok(Some(Arc::new(checkpoint)))
+        Ok(Some(Arc::new(Checkpoint::of(&snapshot, &self.setup)?)))
     }
 
-    /// Returns the message with `leader_commit` capped, if the leader's word is not enough. With
-    /// signatures, only a majority's signed acknowledgements advance the commit index. A server
-    /// that distrusts its chain does not advance it at all.
+    /// Returns the message with `leader_commit` capped, if the leader's word is not enough: with
+    /// signatures, and on a server that distrusts its chain.
+    ///
+    /// That field is the only way to commit a stored block by its index and term alone. A certificate
+    /// names the block's hash, and an installed snapshot replaces the whole log.
     fn without_unproven_commit(&self, message: &Message<Block>) -> Message<Block> {
         let mut message = message.clone();
         if let Message::AppendEntries(AppendEntries { leader_commit, .. }) = &mut message

@@ -100,11 +100,15 @@ impl Server {
         self.raft.is_abstaining() && matches!(self.loss, Some((Loss::Replaced, _)))
     }
 
-    /// Returns whether this server commits nothing, because Raft compares only terms and would take
-    /// its replaced blocks for the leader's. In runs of revisions before `DistrustDamagedLog`, it
-    /// commits them all the same.
+    /// Returns whether this server's blocks may be forged, so that Raft, which compares only terms,
+    /// would take them for the leader's. A log that looks shortened may have been forged and then cut.
+    /// The doubt ends with the abstention: by then a leader's block has linked to the log by its
+    /// hash, or a snapshot has replaced it.
     pub(super) fn distrusts_chain(&self) -> bool {
-        self.has_foreign_chain() && self.setup.rules.has(Change::DistrustDamagedLog)
+        if self.setup.rules.predates(Change::DistrustShortenedLog) {
+            return self.has_foreign_chain() && self.setup.rules.has(Change::DistrustDamagedLog);
+        }
+        self.raft.is_abstaining()
     }
 
     /// Returns whether lost blocks made this server refuse a past vote request, so that the refusal

@@ -424,6 +424,8 @@ impl Server {
 #[cfg(test)]
 mod cluster_tests;
 #[cfg(test)]
+mod forgery_tests;
+#[cfg(test)]
 mod rules_tests;
 #[cfg(test)]
 mod testing;

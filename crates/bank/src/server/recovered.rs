@@ -138,7 +138,13 @@ impl Recovered {
 
         // Without a recorded end, the lost blocks are only known to be of the stored term or an
         // earlier one. So enter the next term, and wait for a block of that term or a later one.
-        if self.end.is_none() {
+        // That also makes a loss last which only the commit record shows, since that is rewritten.
+        let is_recorded = if setup.rules.predates(Change::DistrustShortenedLog) {
+            self.end.is_some()
+        } else {
+            by_end.is_some()
+        };
+        if !is_recorded {
             let term = Term(self.hard_state.term.0.saturating_add(1));
             self.hard_state = HardState { term, vote: None, ..self.hard_state };
             self.end = Some(LogEnd::bound(Position { term, index: Index::ZERO }));

@@ -28,7 +28,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(8);
+    pub const CURRENT: Self = Self(9);
 
     /// Fails if the revision is newer than this engine.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -124,6 +124,16 @@ pub enum Change {
     ForbidLeader,
     /// A server that lies with two chains gives up the second one when its follower has a later term.
     DeposedTwinStaysGone,
+    /// A candidate that is no voter is refused without a change of term, by a server that has an
+    /// active leader or a newer log.
+    IgnoreNonVoters,
+    /// A snapshot that is not installed commits nothing.
+    CommitOnlyByAppend,
+    /// A server that lost blocks commits none of the rest on the leader's word, since they may be
+    /// forged.
+    DistrustShortenedLog,
+    /// A repair compares a disk with the compacted blocks that the leader still sends, too.
+    CompareRetainedBlocks,
 }
 
 impl Change {
@@ -164,6 +174,10 @@ impl Change {
             | Self::CommittedBalances
             | Self::ForbidLeader
             | Self::DeposedTwinStaysGone => Revision(8),
+            Self::IgnoreNonVoters
+            | Self::CommitOnlyByAppend
+            | Self::DistrustShortenedLog
+            | Self::CompareRetainedBlocks => Revision(9),
         }
     }
 }

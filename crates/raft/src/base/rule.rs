@@ -267,6 +267,12 @@ impl Rules {
         Rule::EXTENSIONS.into_iter().fold(self, Self::without)
     }
 
+    /// Whether no rule is off apart from [`Rule::EXTENSIONS`], which no invariant depends on.
+    #[doc(hidden)]
+    pub fn are_safe(self) -> bool {
+        self.off().all(|rule| Rule::EXTENSIONS.contains(&rule))
+    }
+
     /// Whether this is Raft as in the paper: [`Rule::EXTENSIONS`] are off, and no other rule is.
     pub fn are_as_in_paper(self) -> bool {
         self.off().eq(Rule::EXTENSIONS)

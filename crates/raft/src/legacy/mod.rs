@@ -17,6 +17,9 @@ pub(crate) fn restrict_to_revision(mut switches: Switches, rules: Rules) -> Swit
     switches.commit_by_same_entry &= rules.has(Change::SingleBlockCertificates);
     switches.removal_ends_campaign &= rules.has(Change::RemovalEndsCampaign);
     switches.ignore_lagging_pre_vote &= rules.has(Change::IgnoreLaggingPreVote);
+    switches.ignore_non_voters &= rules.has(Change::IgnoreNonVoters);
+    switches.commit_only_by_append &=
+        rules.has(Change::CommitOnlyByAppend) || rules.is_on(Rule::Signatures);
     switches
 }
 
@@ -51,6 +54,7 @@ mod tests {
                 commit_by_same_entry: false,
                 removal_ends_campaign: false,
                 ignore_lagging_pre_vote: false,
+                ignore_non_voters: false,
                 ..Switches::new(rules)
             };
             rules.revision = Revision(revision);

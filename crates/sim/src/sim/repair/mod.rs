@@ -74,7 +74,7 @@ pub use fitness::Fitness;
 
 use super::{ActError, Action, World};
 use crate::trace::{EventId, EventKind};
-use raftbank_bank::base::{Change, ServerId};
+use raftbank_bank::base::{Change, Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::Write;
 use raftbank_bank::disk::order::{ORDER_KEY, Order, Seat, Step};
@@ -271,8 +271,16 @@ impl World {
 /// Whether a server has a different block with the same index and term. Raft would never replace
 /// it.
 pub(crate) fn contradicts(blocks: &[Block], server: &Server) -> bool {
+    let sees_retained = server.setup().rules.has(Change::CompareRetainedBlocks);
+    let log = if sees_retained { server.raft().retained_log() } else { server.raft().log() };
+
+    // Of a compacted block, its successor still has the hash.
+    let hash_at = |height: Index| match server.block_at(height) {
+        Some(block) => Some(block.hash()),
+        None => Some(log.get(height.next())?.header().parent),
+    };
     blocks.iter().any(|block| {
-        let theirs = server.block_at(block.height());
-        theirs.is_some_and(|theirs| theirs.term() == block.term() && theirs.hash() != block.hash())
+        log.term_at(block.height()) == Some(block.term())
+            && hash_at(block.height()) != Some(block.hash())
     })
 }

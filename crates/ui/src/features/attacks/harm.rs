@@ -2,7 +2,6 @@
 //! challenge *Try to make the bank lose money* counts.
 
 use crate::model::queries::faults;
-use crate::model::queries::rules::are_safe;
 use crate::model::standing::{Loss, Losses, violation_about_money};
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::Property;
@@ -53,7 +52,7 @@ impl Harm {
         };
         let blamed = match violation {
             Some(found) if loses_reply && found.property == Property::ExactlyOnce => Some(0),
-            Some(_) if !are_safe(simulation.world().config().rules) => {
+            Some(_) if !simulation.world().config().rules.are_safe() => {
                 attacks.iter().rposition(is_in_time)
             }
             _ if attacks.iter().filter(|attack| is_untolerated(attack)).count() > 1 => None,

@@ -4,7 +4,6 @@ use super::definition::{Bank, can_pay};
 use super::{Kind, Sequence, lost_reply};
 use crate::model::queries::actions::pay;
 use crate::model::queries::lies;
-use crate::model::queries::rules::are_safe;
 use crate::model::standing::repair::may_be_whole;
 use crate::model::standing::{Headline, members};
 use raftbank_bank::base::{Rule, Rules, Span, Time};
@@ -118,7 +117,7 @@ fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'stati
     let obstacles = [
         (members(world).voters().len() < 3, "has fewer than three voters"),
         (pay(world).is_none(), "has only one client"),
-        (!are_safe(world.config().rules), "lacks a rule"),
+        (!world.config().rules.are_safe(), "lacks a rule"),
         (has_liar, "has a liar"),
         (!own.checkers().is_clean(), "has violated an invariant"),
         (world.nodes().any(|(id, _)| !may_be_whole(world, id)), "has a damaged disk"),

@@ -1,6 +1,5 @@
 //! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
 
-use crate::model::queries::rules;
 use crate::model::standing::main_chain::{MainChain, leader_of};
 use crate::model::standing::repair::is_ruined;
 use crate::model::standing::{self, LossKind, is_paid_in};
@@ -173,7 +172,7 @@ impl Fork {
         }
 
         // If a client's retry has been committed meanwhile, discarding the fork loses no payment.
-        let will = if !rules::are_safe(world.config().rules) {
+        let will = if !world.config().rules.are_safe() {
             "may"
         } else if index <= main.committed_height() {
             "will"

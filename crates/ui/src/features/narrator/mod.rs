@@ -23,7 +23,6 @@ use crate::features::sidebar::{
 use crate::model::command::{BankId, BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
-use crate::model::queries::rules::are_safe;
 use crate::model::standing::Headline;
 use crate::platform::address::Display;
 use crate::widgets::Icon;
@@ -182,7 +181,7 @@ impl Narrator {
         let accountability = simulation.checkers().accountability();
         let all_honest =
             accountability.is_none_or(|accountability| accountability.liars().is_empty());
-        let all_well = all_honest && are_safe(world.config().rules);
+        let all_well = all_honest && world.config().rules.are_safe();
         // A lesson that switches off a safety rule or has lying servers explains the outcome
         // itself.
         if input.kind.lesson().is_some() && !all_well {

@@ -20,7 +20,7 @@ pub(crate) fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
 pub(crate) fn is_accused(world: &World, convicted: ServerId) -> bool {
     // A server's tricks are the ways in which the user has told it to lie.
     let lies = world.node(convicted).is_some_and(|node| !node.tricks().is_empty());
-    lies || super::rules::are_safe(world.config().rules)
+    lies || world.config().rules.are_safe()
 }
 
 /// Returns the servers that have provably contradicted themselves.

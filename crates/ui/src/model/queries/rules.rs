@@ -19,11 +19,6 @@ pub(crate) fn demo_lesson(rule: Rule) -> Option<&'static Entry> {
     library::find(&rule.name().replace('-', "_"))
 }
 
-/// Whether no rule is off apart from the extensions, which no invariant depends on.
-pub(crate) fn are_safe(rules: Rules) -> bool {
-    rules.off().all(|rule| Rule::EXTENSIONS.contains(&rule))
-}
-
 /// Returns the rules that are reported as off. With both extensions off, a bank is Raft as in the paper,
 /// and misses neither.
 pub(crate) fn missing(rules: Rules) -> impl Iterator<Item = Rule> {
@@ -104,6 +99,6 @@ mod tests {
         let broken = paper.without(Rule::PersistentVote);
         let all = [Rules::ALL_ON, one, paper, broken];
         assert_eq!(all.map(|rules| missing(rules).count()), [0, 1, 0, 1]);
-        assert_eq!(all.map(are_safe), [true, true, true, false]);
+        assert_eq!(all.map(Rules::are_safe), [true, true, true, false]);
     }
 }
