@@ -92,8 +92,8 @@ fn every_released_run_replays_to_its_seal() {
 }
 
 #[test]
-fn swarm_runs_of_revisions_4_to_7_replay_to_their_seals() {
-    for revision in 4..=7 {
+fn swarm_runs_of_revisions_4_to_8_replay_to_their_seals() {
+    for revision in 4..=8 {
         assert_sealed(&format!("../data/revisions/{revision}.links"), 30);
     }
 }
