@@ -85,7 +85,7 @@ impl Checkers {
                 disks.extended(violations, committed, replica);
             }
             agreement::extended(violations, committed, term, replicas.values());
-            for replica in replicas.values() {
+            for replica in replicas.values().filter(|replica| !disks.is_damaged(replica.id)) {
                 agreement::may_lead(violations, committed, replica);
             }
         }

@@ -1,6 +1,9 @@
 //! Searches until a run fails: `driver plain|signed seeds|steps BUDGET`. It prints each seed of the
 //! swarm, or the steps of a deep search so far, before each run, and at last the failure.
 //!
+//! Each seed runs with the extensions and without them. A deep search that finds nothing with them
+//! starts again without.
+//!
 //! This file is not a module of xtask. It is compiled inside the copy of the engine.
 
 use raftbank_bank::base::{Rule, Rules};
@@ -15,25 +18,28 @@ fn main() {
         _ => Rules::ALL_ON,
     };
     let search = if arguments[2] == "steps" { deep_search } else { swarm };
-    if let Some(failure) = search(rules, budget) {
+    if let Some(failure) = search([rules, rules.without_extensions()], budget) {
         println!("{}", failure.wrong);
     }
 }
 
-fn swarm(rules: Rules, seeds: u64) -> Option<Failure> {
+fn swarm(rule_sets: [Rules; 2], seeds: u64) -> Option<Failure> {
     (0..seeds).find_map(|seed| {
         println!("{seed}");
-        run_with(seed, &Options { rules, digest: false, sought: None }).err()
+        let fails = |rules| run_with(seed, &Options { rules, digest: false, sought: None }).err();
+        rule_sets.into_iter().find_map(fails)
     })
 }
 
-fn deep_search(rules: Rules, steps: u64) -> Option<Failure> {
-    let mut search = DeepSearch::new(0, rules);
-    while search.work().steps < steps {
-        println!("{}", search.work().steps);
-        if let Some(finding) = search.run_once() {
-            return Some(finding.failure);
+fn deep_search(rule_sets: [Rules; 2], steps: u64) -> Option<Failure> {
+    rule_sets.into_iter().find_map(|rules| {
+        let mut search = DeepSearch::new(0, rules);
+        while search.work().steps < steps {
+            println!("{}", search.work().steps);
+            if let Some(finding) = search.run_once() {
+                return Some(finding.failure);
+            }
         }
-    }
-    None
+        None
+    })
 }

@@ -122,24 +122,30 @@ pub(super) fn new_seeds(context: &mut Context) -> Result<()> {
 fn run_swarm(context: &Context, default_seeds: &str) -> Result<()> {
     let seeds = env::var("RAFTBANK_SEEDS").unwrap_or_else(|_| default_seeds.to_owned());
     println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
-    run_plain_and_signed(context, &["swarm", "--seeds", &seeds])
+    run_with_each_set_of_rules(context, &["swarm", "--seeds", &seeds])
 }
 
 pub(super) fn deep(context: &mut Context) -> Result<()> {
-    run_plain_and_signed(context, &["swarm", "--deep", "400000", "--seeds", "0..2"])
+    run_with_each_set_of_rules(context, &["swarm", "--deep", "400000", "--seeds", "0..2"])
 }
 
 pub(super) fn new_deep(context: &mut Context) -> Result<()> {
     let first = new_seed();
     let seeds = format!("{first}..{}", first + 2);
-    run_plain_and_signed(context, &["swarm", "--deep", "15000000", "--seeds", &seeds])
+    run_with_each_set_of_rules(context, &["swarm", "--deep", "15000000", "--seeds", &seeds])
 }
 
-/// Runs the program twice, because the terminal does not sign by default, and the page does.
-fn run_plain_and_signed(context: &Context, arguments: &[&str]) -> Result<()> {
-    let raftbank = || programs::command(&context.build_env, "--bin", "raftbank");
-    run(raftbank()?.args(arguments))?;
-    run(raftbank()?.args(arguments).arg("--signatures"))
+/// Runs the program with the default rules and with those of the page's first bank, each with and
+/// without signatures.
+fn run_with_each_set_of_rules(context: &Context, arguments: &[&str]) -> Result<()> {
+    const AS_IN_PAPER: &[&str] = &["--rule-off", "pre-vote", "--rule-off", "check-quorum"];
+    for rules in [&[], AS_IN_PAPER] {
+        for signatures in [None, Some("--signatures")] {
+            let mut raftbank = programs::command(&context.build_env, "--bin", "raftbank")?;
+            run(raftbank.args(arguments).args(rules).args(signatures))?;
+        }
+    }
+    Ok(())
 }
 
 /// Returns a seed that earlier runs are unlikely to have used.

@@ -1,5 +1,5 @@
 //! Faults of the swarm (randomized testing) that damage disks and repair them, in a quarter of the
-//! runs that have the default rules, with or without signatures.
+//! runs in which no rule is off but the extensions.
 //!
 //! Only damage that a server can detect is drawn, since anything else may violate any invariant. It
 //! is chosen from a random stream of its own. Its waits and its clients come from the swarm's stream,
@@ -11,8 +11,8 @@
 use super::super::{Action, Config, Down, World};
 use super::{FailureReason, Swarm, SwarmRun};
 use crate::trace::StopReason;
-use raftbank_bank::base::random::{CERTAIN, Rng, happens, stream};
-use raftbank_bank::base::{Change, Index, Membership, Rule, ServerId, Set, reached_by_quorum};
+use raftbank_bank::base::random::{CERTAIN, Ppm, Rng, happens, stream};
+use raftbank_bank::base::{Change, Index, Membership, ServerId, Set, reached_by_quorum};
 use raftbank_bank::disk::layout::ServerKey;
 use raftbank_bank::disk::order::Seat;
 use rand::RngExt;
@@ -22,27 +22,29 @@ use rand::seq::{IndexedRandom, SliceRandom};
 #[derive(Clone, Debug)]
 pub(super) struct Damage {
     rng: Rng,
+    /// Decides when to forge a chain.
+    forgeries: Rng,
     /// The number of servers that may be damaged at once. 0 means that the run has no damage.
     at_once: usize,
     /// The servers whose disks were damaged, and that have not tried to start since.
-    unnoticed: Set<ServerId>,
+    pub unnoticed: Set<ServerId>,
 }
 
 impl Damage {
     pub(super) fn draw(seed: u64, config: &Config) -> Self {
         let mut rng = stream(seed, "damage");
-        let rules = config.rules.without(Rule::Signatures);
+        let rules = config.rules;
         // In runs from before `RecordLogEnd`, servers cannot detect lost blocks.
-        let is_on = rules.are_usual() && rules.has(Change::RecordLogEnd);
+        let is_on = rules.are_safe() && rules.has(Change::RecordLogEnd);
         // No cluster has more than nine servers, so 9 is no limit.
         let at_once = *[1, 1, 2, 9].choose(&mut rng).expect("there are choices");
         let at_once = if is_on && happens(&mut rng, CERTAIN / 4) { at_once } else { 0 };
-        Self { rng, at_once, unnoticed: Set::new() }
+        Self { rng, forgeries: stream(seed, "forgeries"), at_once, unnoticed: Set::new() }
     }
 
     /// Returns a copy that draws from another seed.
     pub(super) fn with_seed(&self, seed: u64) -> Self {
-        Self { rng: stream(seed, "damage"), ..self.clone() }
+        Self { rng: stream(seed, "damage"), forgeries: stream(seed, "forgeries"), ..self.clone() }
     }
 
     pub(super) fn is_on(&self) -> bool {
@@ -78,6 +80,9 @@ impl Damage {
 impl Swarm {
     /// Occasionally damages a disk, requests a repair, or cancels one.
     pub(super) fn damage(&mut self) -> Result<(), FailureReason> {
+        if self.is_forgery_due(CERTAIN / 16) {
+            return self.forge_chain();
+        }
         if self.damage.at_once == 0 || !happens(&mut self.damage.rng, CERTAIN / 6) {
             return Ok(());
         }
@@ -96,6 +101,18 @@ impl Swarm {
         Ok(())
     }
 
+    /// Draws whether to forge a chain now. Before `DistrustDamagedLog`, every forgery was committed.
+    pub(super) fn is_forgery_due(&mut self, chance: Ppm) -> bool {
+        self.plan.config.rules.has(Change::DistrustDamagedLog)
+            && happens(&mut self.damage.forgeries, chance)
+            && self.may_damage_another()
+    }
+
+    /// Whether one more server may be damaged, in a run without lies.
+    pub(super) fn may_damage_another(&mut self) -> bool {
+        self.damaged_now().len() < self.damage.at_once && !self.liars.has_any()
+    }
+
     /// Crashes some followers, one of which loses its term and vote. Its repair may have to wait,
     /// and the administrator removes some of the crashed servers before the leader steps down.
     fn damage_during_an_outage(&mut self) -> Result<(), FailureReason> {
@@ -104,7 +121,7 @@ impl Swarm {
         let mut crashed: Vec<ServerId> = members.all().collect();
         crashed.retain(|id| *id != leader && happens(&mut self.damage.rng, CERTAIN / 3 * 2));
         crashed.retain(|&server| self.act(Action::Crash { server }));
-        let may_damage = self.damaged_now().len() < self.damage.at_once && !self.liars.has_any();
+        let may_damage = self.may_damage_another();
         if let Some(&server) = crashed.choose(&mut self.damage.rng)
             && may_damage
         {
@@ -249,20 +266,21 @@ impl SwarmRun {
         let mut memberships = memberships.chain(&world.requested_members).peekable();
         damaged.is_empty()
             || memberships.peek().is_some()
-                && memberships.all(|members| can_elect(world, members, &damaged))
+                && memberships.all(|members| self.can_elect(members, &damaged))
     }
-}
 
-/// Whether some undamaged voter has a quorum among the undamaged servers and those that would vote
-/// for its log despite their loss.
-fn can_elect(world: &World, members: &Membership, damaged: &Set<ServerId>) -> bool {
-    let undamaged = members.all().filter(|id| members.is_voter(*id) && !damaged.contains(id));
-    let best = undamaged.filter_map(|id| Some(world.server(id)?.raft().log().last())).max();
-    let votes_despite_loss = |id| {
-        let threshold = world.server(id).and_then(|server| server.raft().vote_threshold());
-        threshold.is_some() && threshold <= best
-    };
-    reached_by_quorum(members, |id| !damaged.contains(&id) || votes_despite_loss(id))
+    /// Whether some undamaged voter has a quorum among the undamaged servers and those that would
+    /// vote for its log despite their loss. One with a forged chain could not follow that leader.
+    fn can_elect(&self, members: &Membership, damaged: &Set<ServerId>) -> bool {
+        let world = self.world();
+        let undamaged = members.all().filter(|id| members.is_voter(*id) && !damaged.contains(id));
+        let best = undamaged.filter_map(|id| Some(world.server(id)?.raft().log().last())).max();
+        let votes_despite_loss = |id| {
+            let threshold = world.server(id).and_then(|server| server.raft().vote_threshold());
+            threshold.is_some() && threshold <= best && !self.progress.watched(id).is_forged
+        };
+        reached_by_quorum(members, |id| !damaged.contains(&id) || votes_despite_loss(id))
+    }
 }
 
 /// Returns the servers that cannot start, abstain or are being repaired.

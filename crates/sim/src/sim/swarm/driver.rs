@@ -188,7 +188,9 @@ impl SwarmRun {
 
     /// Whether a violation of this invariant fails the run.
     fn is_checked(&self, property: Property) -> bool {
-        self.sought.is_none_or(|sought| sought == property)
+        // A forged block has the index and the term of the real one, whatever the servers do.
+        let is_excused = property == Property::LogMatching && self.progress.has_forgery;
+        !is_excused && self.sought.is_none_or(|sought| sought == property)
     }
 
     pub(super) fn world(&self) -> &World {

@@ -48,12 +48,15 @@ impl SwarmRun {
         }
 
         // Recovery has a generous timeout. The checks after it have tight ones.
+        self.repair_forgeries()?;
         self.wait("every request is answered", Self::all_answered)?;
         self.wait("all members' logs agree and are committed", Self::is_settled)?;
         if self.bounds().is_steady() {
             self.drop_delayed_messages();
             // Let the servers that were cut off get a heartbeat before their election timeout.
             self.run_until(self.now() + self.bounds().drain_time())?;
+            // Without pre-vote, a timeout that came first has cost an election.
+            self.wait("all members' logs agree and are committed", Self::is_settled)?;
             self.check_requests()?;
             self.check_leadership_transfer()?;
             self.check_membership_change()?;
@@ -120,7 +123,7 @@ impl SwarmRun {
     /// Has every client pay the next one and read its balance, each request through another member,
     /// followers first. The number of transfers is limited to a mempool's capacity.
     fn check_requests(&mut self) -> Result<(), FailureReason> {
-        let Some(leader) = self.leader() else { return Ok(()) };
+        let leader = self.settled_leader();
         let members: Vec<ServerId> = leader.raft().membership().all().collect();
         let first = members.iter().position(|member| *member > leader.id()).unwrap_or(0);
         let mut asked = members.into_iter().cycle().skip(first);
@@ -141,7 +144,7 @@ impl SwarmRun {
 
     /// Checks a leadership transfer to the next voter.
     fn check_leadership_transfer(&mut self) -> Result<(), FailureReason> {
-        let Some(leader) = self.leader() else { return Ok(()) };
+        let leader = self.settled_leader();
         let voters = leader.raft().membership().voters();
         let mut others = voters.iter().filter(|voter| **voter != leader.id());
         let next = others.clone().find(|voter| **voter > leader.id()).or_else(|| others.next());
@@ -155,7 +158,7 @@ impl SwarmRun {
     /// Checks a membership change that makes all servers voters or, if they already are, removes
     /// the leader.
     fn check_membership_change(&mut self) -> Result<(), FailureReason> {
-        let Some(leader) = self.leader() else { return Ok(()) };
+        let leader = self.settled_leader();
         let all = Membership::of(self.config().server_ids());
         let id = leader.id();
         let (height, term) = (leader.raft().last_index(), leader.raft().term());
@@ -179,7 +182,7 @@ impl SwarmRun {
 
     /// Crashes the leader and checks that another is elected, if the others form a quorum.
     fn check_failover(&mut self) -> Result<(), FailureReason> {
-        let Some(leader) = self.leader() else { return Ok(()) };
+        let leader = self.settled_leader();
         let server = leader.id();
         if leader.raft().membership().voters().len() > 2 {
             self.act(Action::Crash { server });
@@ -231,7 +234,11 @@ impl SwarmRun {
         self.verdict()
     }
 
-    fn wait(&mut self, description: &str, done: fn(&Self) -> bool) -> Result<(), FailureReason> {
+    pub(super) fn wait(
+        &mut self,
+        description: &str,
+        done: fn(&Self) -> bool,
+    ) -> Result<(), FailureReason> {
         self.wait_with(description, done, Self::restart_stopped)
     }
 
@@ -328,6 +335,10 @@ impl SwarmRun {
     fn leader(&self) -> Option<&Server> {
         let world = self.simulation.world();
         world.leader().and_then(|leader| world.server(leader))
+    }
+
+    fn settled_leader(&self) -> &Server {
+        self.leader().expect("each check leaves a settled cluster")
     }
 
     fn config(&self) -> &Config {

@@ -19,7 +19,7 @@
 //!
 //! The faults are grouped by file: [`load`], [`reads`], [`network`], [`messages`], [`machines`],
 //! [`members`], [`leaders`]. There is one for every action that a user can take. Some runs have
-//! damaged ([`damage`]) or slow ([`slow_disks`]) disks, and some have Byzantine servers
+//! damaged ([`damage`]), forged ([`forgery`]) or slow ([`slow_disks`]) disks, and some have Byzantine servers
 //! ([`liars`]). With signatures on, the run ends with an [`audit`]. Crashes are targeted: one may
 //! wait for the moment between a write and its sync, for a server that is mining, or for a snapshot
 //! that is being taken or sent.
@@ -34,6 +34,7 @@ mod closure;
 mod damage;
 pub mod deep;
 mod driver;
+mod forgery;
 mod joint_race;
 mod leaders;
 mod liars;
@@ -125,8 +126,8 @@ pub fn run(seed: u64) -> Result<Report, Failure> {
     run_with(seed, &Options { rules: Rules::ALL_ON, digest: true, sought: None })
 }
 
-/// Runs one seed. One seed in sixteen switches signatures on, unless the options change other
-/// rules.
+/// Runs one seed. One seed in sixteen switches signatures on, unless the options switch off
+/// more than the extensions.
 pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
     Swarm::for_seed(seed, options).run(options)
 }
@@ -181,7 +182,7 @@ struct Swarm {
 impl Swarm {
     /// Like [`Self::new`], with signatures if the seed switches them on.
     fn for_seed(seed: u64, options: &Options) -> Self {
-        let signs = signs_by_default(seed) && options.rules.are_usual();
+        let signs = signs_by_default(seed) && options.rules.are_safe();
         let rules = if signs { options.rules.with(Rule::Signatures) } else { options.rules };
         Self::new(seed, &Options { rules, ..*options })
     }

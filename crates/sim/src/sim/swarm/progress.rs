@@ -5,7 +5,7 @@
 //! as the trace. What they remember of a server outlasts its restarts and a page reload.
 
 use super::super::{Action, World};
-use crate::trace::{Event, EventKind};
+use crate::trace::{DiskRecord, Event, EventKind};
 use raftbank_bank::base::{Change, Index, Map, ServerId, Set, Time};
 use raftbank_bank::server::{Fact, Limits, Server};
 use raftbank_raft::Role;
@@ -54,6 +54,8 @@ pub(super) struct Watched {
     pub disruption: Disruption,
     /// The disruption since which its commit index is unproved, if it is.
     pub unproved_since: Option<Disruption>,
+    /// Whether a block was written to its disk by hand, and its log has not been whole since.
+    pub is_forged: bool,
     due_snapshot: Option<DueSnapshot>,
 }
 
@@ -70,6 +72,8 @@ pub(in crate::sim) struct ProgressChecks {
     pub tolerated: Set<Breach>,
     /// The first other breach, with its description.
     first: Option<(Breach, String)>,
+    /// Whether any server's chain was forged.
+    pub has_forgery: bool,
     servers: Map<ServerId, Watched>,
     /// The stops in progress, each with the time on its server's clock since which no action has
     /// delayed it.
@@ -102,7 +106,9 @@ impl ProgressChecks {
                 EventKind::Server(
                     id,
                     Fact::BlockRefused { from, why, .. } | Fact::SnapshotRefused { from, why, .. },
-                ) if !is_tampered && is_trusted(*from) => self.report_refusal(*id, *from, why),
+                ) if !is_tampered && is_trusted(*from) && !self.watched(*id).is_forged => {
+                    self.report_refusal(*id, *from, why);
+                }
                 EventKind::Server(id, fact) => {
                     self.observe_fact(world, *id, fact);
                     changed.insert(*id);
@@ -113,6 +119,7 @@ impl ProgressChecks {
 
         // A server reports every change of its role, log and commit index as a fact.
         for server in changed.iter().filter_map(|id| world.server(*id)) {
+            self.servers.entry(server.id()).or_default().is_forged &= server.raft().is_abstaining();
             self.check_certificate(server);
             self.check_leadership(server);
             self.check_log_length(server);
@@ -128,6 +135,12 @@ impl ProgressChecks {
             | Action::DiskSync { server, .. } => restart_timer(server),
             Action::TransferLeadership { .. } => {
                 world.leaders().map(Server::id).for_each(restart_timer);
+            }
+            Action::Edit { server, ref key, value: Some(ref value) } => {
+                let record = key.parse().ok().and_then(|key| DiskRecord::read(key, value));
+                let is_block = matches!(record, Some(DiskRecord::Block { .. }));
+                self.servers.entry(server).or_default().is_forged |= is_block;
+                self.has_forgery |= is_block;
             }
             _ => {}
         }

@@ -72,6 +72,18 @@ fn the_swarm_finds_the_flood_of_revision_7() {
 }
 
 #[test]
+fn the_swarm_finds_the_faults_of_revision_8_with_the_first_banks_rules() {
+    let today = Options { rules: Rules::ALL_ON.without_extensions(), ..PLAIN };
+    let mut options = today;
+    options.rules.revision = Revision(8);
+    for (seed, fault) in [(7_000_188, "committed a different block"), (7_000_231, "Promptness")] {
+        let failure = run_with(seed, &options).expect_err(fault);
+        assert!(failure.wrong.to_string().contains(fault), "{}", failure.wrong);
+        assert_eq!(run_with(seed, &today).err().map(|failure| failure.wrong), None, "{fault}");
+    }
+}
+
+#[test]
 fn lies_before_a_reload_excuse_conflicts_after_it() {
     let mut swarm = Swarm::for_seed(42, &SIGNED);
     assert_eq!(swarm.run(&SIGNED).err().map(|failure| failure.wrong), None);

@@ -189,6 +189,10 @@ impl Swarm {
             }
             Fault::HoldMessages => self.hold_messages(server),
             Fault::DiskSpeed => self.draw_disk_speed(server),
+            Fault::Damage if self.is_forgery_due(CERTAIN / 8) => {
+                self.crash_and_forge(server);
+                self.act(Action::Restart { server });
+            }
             Fault::Damage => self.damage_any(),
         }
         Ok(())

@@ -11,7 +11,7 @@ use super::pick;
 use crate::sim::{Action, Stamped, World, fault};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::{CERTAIN, happens};
-use raftbank_bank::base::{Endpoint, Membership, ServerId, Set, Span};
+use raftbank_bank::base::{Endpoint, Membership, Rule, ServerId, Set, Span};
 use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
 
@@ -49,8 +49,7 @@ impl Ending {
         let Swarm { rng, plan, .. } = swarm;
         let servers: Vec<ServerId> = plan.config.server_ids().collect();
         let one_way = OneWay { server: pick(rng, &servers), is_deaf: happens(rng, CERTAIN / 2) };
-        // Without pre-vote and CheckQuorum, such a server may disrupt the others for ever.
-        let has_one_way = happens(rng, CERTAIN / 2) && plan.config.rules.all_on();
+        let has_one_way = happens(rng, CERTAIN / 2) && plan.config.rules.are_safe();
         Self {
             heals_all: happens(rng, CERTAIN / 8),
             one_way: has_one_way.then_some(one_way),
@@ -144,11 +143,24 @@ impl Ending {
 
     /// Revives one server that some quorum needs, if there is one.
     fn revive(self, driver: &mut SwarmRun) {
-        let Some(server) = self.needed_server(driver.world()) else { return };
+        let world = driver.world();
+        let Some(server) = self.deaf_leader(world).or_else(|| self.needed_server(world)) else {
+            return;
+        };
         driver.revive(server);
         if self.is_cut_off(driver.world(), server) {
             driver.act(Action::Heal);
         }
+    }
+
+    /// Returns the leader if it hears nobody and CheckQuorum is off. Its heartbeats then prevent
+    /// every election, and it commits nothing. That stall is Raft's own, and
+    /// `tests/data/scenarios/leader_that_hears_nobody.txt` shows that the bank stays safe.
+    fn deaf_leader(self, world: &World) -> Option<ServerId> {
+        let OneWay { server, is_deaf } = self.one_way?;
+        let stays = !world.config().rules.is_on(Rule::CheckQuorum);
+        let leads = world.leader() == Some(server) && !world.nodes[&server].is_paused();
+        (is_deaf && stays && leads && self.is_cut_off(world, server)).then_some(server)
     }
 
     fn needed_server(self, world: &World) -> Option<ServerId> {

@@ -47,6 +47,7 @@ situations! {
     ElectionUnderJointMembership: "A leader is elected under a joint membership.",
     LeaderRemovesItself: "A leader mines the block that takes its own vote away.",
     MembershipRequestRetried: "A later leader makes the change that an administrator asked for.",
+    RemovedServerCampaigns: "A leader is asked for its vote by a server that is no voter.",
 
     // Snapshots.
     SnapshotChangesMembership: "A server learns of a membership from a snapshot.",
@@ -54,6 +55,7 @@ situations! {
     SignedSnapshotInChunks: "A server installs a signed snapshot that took several chunks.",
     CrashBetweenChunks: "A server crashes with a part of a snapshot.",
     RetryMeetsSnapshot: "A retry is answered from a snapshot, because its block is gone.",
+    SnapshotAtForgedBlock: "A server gets a snapshot that ends at a block of its forged chain.",
 
     // Balance checks.
     ReadDuringHandover: "A balance check reaches a leader that is handing over.",

@@ -42,6 +42,8 @@ pub(in crate::sim::swarm) struct Observer {
     without_record: Set<ClientId>,
     /// The clients with an uncommitted payment on some disk at that restart.
     with_uncommitted_payment: Set<ClientId>,
+    /// The blocks that were written by hand, each as its server and index, until a repair.
+    forged: Set<(ServerId, Index)>,
     last_sent: Option<MessageId>,
     /// The balance check that arrived last.
     last_read: Option<RequestId>,
@@ -210,6 +212,13 @@ impl Observer {
                     self.server(server).acknowledged = Index::ZERO;
                 }
             }
+            Action::Edit { server, ref key, value: Some(ref value) } => {
+                let record = key.parse().ok().and_then(|key| DiskRecord::read(key, value));
+                if let Some(DiskRecord::Block { height, .. }) = record {
+                    self.forged.insert((server, height));
+                }
+            }
+            Action::Repair { server } => self.forged.retain(|(id, _)| *id != server),
             Action::Lie { server, trick: Some(_) } => {
                 self.mark(LeaderLies, self.servers[&server].leadership.is_some());
             }
@@ -245,8 +254,16 @@ impl Observer {
             }
             Packet::Raft(Message::InstallSnapshot(chunk), _) => {
                 let is_part = (chunk.data.len() as u64) < chunk.total;
+                let is_forged = self.forged.contains(&(to, chunk.last.index));
+                self.mark(SnapshotAtForgedBlock, is_forged);
                 let server = self.server(to);
                 server.has_chunks = is_part && chunk.last.index > server.last;
+                false
+            }
+            Packet::Raft(Message::RequestVote(_), _) => {
+                let server = &self.servers[&to];
+                let is_voter = matches!(envelope.from, Endpoint::Server(from) if server.membership().is_voter(from));
+                self.mark(RemovedServerCampaigns, server.leadership.is_some() && !is_voter);
                 false
             }
             Packet::Raft(message, _) => matches!(message, Message::ReadIndex(_)),
