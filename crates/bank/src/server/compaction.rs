@@ -84,7 +84,7 @@ impl Server {
     pub(super) fn install(&mut self, from: ServerId, checkpoint: Arc<Checkpoint>) {
         let installed = self.raft.snapshot().map(|snapshot| snapshot.last);
         if installed != Some(checkpoint.position()) {
-            return; // Raft rejected it, because its sender is no longer the leader.
+            return; // Raft ignored the chunk, such as one of an earlier term than its block.
         }
         self.ledgers.restore(checkpoint.height(), checkpoint.ledger.clone());
         self.adopt_certificate_of(&checkpoint);

@@ -107,7 +107,9 @@ impl Server {
         }
         match request.operation {
             Operation::Balance if self.may_read() => self.start_read(request.id, now),
-            Operation::Transfer { .. } if self.is_leader() => self.accept_transfer(request),
+            Operation::Transfer { amount, .. } if self.is_leader() => {
+                self.accept_transfer(request, amount);
+            }
             Operation::Balance | Operation::Transfer { .. } => self.relay(request, hops),
         }
     }
@@ -158,7 +160,7 @@ impl Server {
         let height = self.ledgers.applied();
         let pending = self.pending_ledger();
         for read in reads {
-            let Some(id) = self.reads.end(*read) else { continue };
+            let id = self.reads.end(*read).expect("Raft confirms no read that it has forgotten");
             let account = id.client.account();
             let known = "a vetted client has an account";
             let balance = |ledger: &Ledger| ledger.balance(account).expect(known);
@@ -172,7 +174,7 @@ impl Server {
     }
 
     /// Queues a transfer unless it is a retry (dissertation §6.3).
-    fn accept_transfer(&mut self, request: Request) {
+    fn accept_transfer(&mut self, request: Request, amount: u64) {
         // A retry of a committed transfer gets the same outcome again.
         if let Some(verdict) = self.known_verdict(&request) {
             return self.reply(request.id, verdict);
@@ -182,7 +184,7 @@ impl Server {
         if self.pending_ledger().seen(request.id) != Seen::Fresh {
             return;
         }
-        match self.speculative_refusal(&request) {
+        match self.speculative_refusal(request.id.client.account(), amount) {
             Some(verdict) => self.reply(request.id, verdict),
             None => self.queue(request),
         }
@@ -257,9 +259,7 @@ impl Server {
         }
         let deadline = self.setup.read_timeout().map(|timeout| now + timeout);
         let read = self.reads.add(id, deadline);
-        if self.raft.read(read).is_err() {
-            self.reads.end(read);
-        }
+        self.raft.read(read).expect("only a server that knows a leader reads");
     }
 
     /// Relays a request to the leader. After [`MAX_HOPS`] it is dropped, and the client must retry.

@@ -5,8 +5,8 @@
 
 use super::rejection::Rejection;
 use super::{Server, Setup};
-use crate::bank::{Operation, Refusal, Request, Verdict};
-use crate::base::{Index, Rule, Rules, ServerId};
+use crate::bank::{Refusal, Verdict};
+use crate::base::{AccountId, Index, Rule, Rules, ServerId};
 use crate::chain::Block;
 use raftbank_raft::{AppendEntries, Writes};
 
@@ -26,12 +26,11 @@ impl Server {
     /// insufficient after the leader's uncommitted blocks, instead of recording the refusal in a
     /// block. This is unsafe: those blocks may never commit, and a retry may succeed on another
     /// leader.
-    pub(super) fn speculative_refusal(&self, request: &Request) -> Option<Verdict> {
+    pub(super) fn speculative_refusal(&self, payer: AccountId, amount: u64) -> Option<Verdict> {
         if self.setup.rules.is_on(Rule::ReceiptsInLog) {
             return None;
         }
-        let Operation::Transfer { amount, .. } = request.operation else { return None };
-        let balance = self.pending_ledger().balance(request.id.client.account())?;
+        let balance = self.pending_ledger().balance(payer).expect("a vetted client has an account");
         let refusal = Refusal::InsufficientFunds { balance };
         (balance < amount).then(|| Verdict::Refused { height: self.raft.last_index(), refusal })
     }

@@ -42,10 +42,8 @@ impl Server {
 
         // Raft appends the block to the leader's log, and will replicate it (paper §5.3).
         let block = self.signed(&block);
-        let Ok(index) = self.raft.propose(block.clone()) else {
-            self.output.facts.push(Fact::MiningDropped { height, attempts });
-            return;
-        };
+        let proposed = self.raft.propose(block.clone());
+        let index = proposed.expect("`update_mining` cancels a block that Raft would reject");
         assert_eq!(index, height, "a block is at its own index");
         self.output.facts.push(Fact::Mined { block: block.clone(), attempts });
 

@@ -4,6 +4,7 @@
 //! term adds the votes that elected the leader. A block that changes the membership adds a
 //! certificate that the previous change is committed.
 
+use super::Signing;
 use crate::bank::{Request, Transaction};
 use crate::base::{Endpoint, Index, Membership};
 use crate::chain::{self, Block, BlockProof};
@@ -26,7 +27,7 @@ impl Server {
         block.with_proof(BlockProof {
             leader: self.id,
             signature: signing.signer.sign(&Text::Block(block.id())),
-            election: if opens_term { self.election().map(Arc::new) } else { None },
+            election: if opens_term { self.election(signing).map(Arc::new) } else { None },
             change: if changes_members { signing.certificates.newest().cloned() } else { None },
             transfers: block.body().transactions.iter().filter_map(signature_of).collect(),
         })
@@ -42,8 +43,7 @@ impl Server {
     }
 
     /// Builds the certificate of this leader's election.
-    fn election(&self) -> Option<ElectionCertificate> {
-        let signing = self.signing.as_ref()?;
+    fn election(&self, signing: &Signing) -> Option<ElectionCertificate> {
         let term = self.raft.term();
         let last = signing.last_voted_for(term)?;
         let own_vote = signing.signer.sign(&Text::Vote { term, candidate: self.id, last });

@@ -120,7 +120,7 @@ impl Server {
     fn apply_certificate(&mut self, certificate: Arc<CommitCertificate>) {
         let commit = self.commit_by(&certificate);
         let last = self.raft.last_index();
-        let Some(signing) = &mut self.signing else { return };
+        let signing = self.signing.as_mut().expect("only a signing server takes certificates");
         if certificate.answers.values().any(|answer| answer.height > last) {
             signing.early = Some(certificate.clone());
         }

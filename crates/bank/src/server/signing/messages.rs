@@ -72,8 +72,7 @@ impl Server {
 
         // An acknowledgement that a later one has overtaken can still complete its block's quorum.
         let saved = self.signing.as_ref().and_then(|signing| signing.answers.get(&from));
-        let joins_quorum = self.setup.signs()
-            && !self.setup.mixes_certificates()
+        let joins_quorum = !self.setup.mixes_certificates()
             && matched > self.raft.commit()
             && saved.is_none_or(|saved| !saved.contains_key(&matched));
         if !joins_quorum && matched <= progress.match_index() {
@@ -85,7 +84,7 @@ impl Server {
         let MessageProof::Answer(answer) = proof else { return false };
         let block = BlockId { term, height: answer.height, hash: answer.hash };
         let is_in_log = self.block_at(answer.height).map(Block::id) == Some(block);
-        let Some(signing) = &mut self.signing else { return true };
+        let signing = self.signing.as_mut().expect("only a signing server collects signatures");
         let is_claimed = answer.height == matched || (answer.height > matched && !joins_quorum);
         let is_valid = is_claimed
             && is_in_log
