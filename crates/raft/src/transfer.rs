@@ -43,7 +43,7 @@ impl<E: Entry> Raft<E> {
         if to == self.config.id {
             return Err(TransferRefused::ToItself);
         }
-        if !is_voter || !leading.progress.contains_key(&to) {
+        if !is_voter {
             return Err(TransferRefused::NotVoter(to));
         }
         if leading.transfer.is_none_or(|transfer| transfer.to != to) {

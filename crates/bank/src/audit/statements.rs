@@ -203,7 +203,7 @@ fn is_before(known: &Map<Hash, (Index, Hash)>, one: &BlockId, other: &BlockId) -
     let (mut hash, mut height) = (other.hash, other.height);
     while height > one.height {
         hash = known.get(&hash).filter(|(found, _)| *found == height)?.1;
-        height = height.previous()?;
+        height.0 -= 1;
     }
     Some(height == one.height && hash == one.hash)
 }

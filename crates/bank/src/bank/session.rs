@@ -1,6 +1,6 @@
 //! Client sessions, which deduplicate retried transfers (Raft dissertation §6.3).
 
-use super::{MAX_OUTSTANDING, Outcome, Verdict, in_window};
+use super::{Outcome, Verdict, in_window};
 use crate::base::{Digest, Index, Map};
 use serde::{Deserialize, Serialize};
 
@@ -108,15 +108,13 @@ impl Session {
         assert!(self.is_bounded(), "the window bounds the session");
     }
 
-    /// Returns whether all recorded outcomes lie in the window of [`MAX_OUTSTANDING`] numbers.
+    /// Returns whether all recorded outcomes lie in the window of `MAX_OUTSTANDING` numbers.
     ///
     /// [`Self::record`] maintains this whatever a client sends: each recorded number was in the
     /// window above its own `lowest_unanswered`, and `answered_below` is the highest of those.
     pub(super) fn is_bounded(&self) -> bool {
         let inside = |seq: &u64| in_window(*seq, self.answered_below);
-        self.answered_below >= 1
-            && self.recorded.keys().all(inside)
-            && self.recorded.len() as u64 <= MAX_OUTSTANDING
+        self.answered_below >= 1 && self.recorded.keys().all(inside)
     }
 
     /// Feeds the session into a digest, with a length prefix.

@@ -114,7 +114,7 @@ pub struct Batch {
 
 /// Brings a disk up to date by replaying the batches that it lacks.
 pub fn recover(batches: Vec<Batch>, disk: &mut dyn Disk) -> Result<(), DiskError> {
-    let copy = replay(batches, MemoryDisk::copy_of(disk)?)?;
+    let copy = replay(batches, MemoryDisk::copy_of(disk)?);
     // Remove keys first, to free space for the writes.
     let (writes, removals): (Vec<_>, Vec<_>) =
         copy.differences(disk)?.into_iter().partition(|difference| difference.ours.is_some());
@@ -126,20 +126,20 @@ pub fn recover(batches: Vec<Batch>, disk: &mut dyn Disk) -> Result<(), DiskError
 
 /// Returns the keys that a complete journal has and the disk lacks.
 pub fn missing(batches: Vec<Batch>, disk: &dyn Disk) -> Result<Vec<Arc<str>>, DiskError> {
-    let differences = replay(batches, MemoryDisk::new())?.differences(disk)?.into_iter();
+    let differences = replay(batches, MemoryDisk::new()).differences(disk)?.into_iter();
     let lacking = differences.filter(|difference| difference.theirs.is_none());
     Ok(lacking.map(|difference| difference.key).collect())
 }
 
 /// Applies batches to a copy of a disk. A full copy among them replaces all that came before.
-fn replay(batches: Vec<Batch>, mut copy: MemoryDisk) -> Result<MemoryDisk, DiskError> {
+fn replay(batches: Vec<Batch>, mut copy: MemoryDisk) -> MemoryDisk {
     for Batch { whole, writes } in batches {
         if whole {
             copy = MemoryDisk::new();
         }
-        copy.apply(&writes).map_err(|stopped| stopped.error)?;
+        copy.apply(&writes).expect("a copy has no quota");
     }
-    Ok(copy)
+    copy
 }
 
 /// Collects the changed keys for the next batch.
