@@ -35,6 +35,8 @@ mod memory;
 pub mod order;
 mod partial;
 pub mod record;
+#[cfg(test)]
+pub(crate) mod testing;
 
 #[cfg(target_arch = "wasm32")]
 pub use local_storage::LocalStorageDisk;

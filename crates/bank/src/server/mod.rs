@@ -426,6 +426,12 @@ mod cluster_tests;
 #[cfg(test)]
 mod forgery_tests;
 #[cfg(test)]
+mod rejection_tests;
+#[cfg(test)]
+mod repair_tests;
+#[cfg(test)]
+mod requests_tests;
+#[cfg(test)]
 mod rules_tests;
 #[cfg(test)]
 mod testing;

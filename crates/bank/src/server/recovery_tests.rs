@@ -3,13 +3,15 @@
 use super::*;
 use crate::bank::{Ledger, Operation, Request, RequestId, Transaction};
 use crate::base::random::stream;
-use crate::base::{AccountId, ClientId, Hash, Rules, Term};
+use crate::base::{AccountId, ClientId, Hash, Revision, Rules, Term};
 use crate::chain::testing::mine;
 use crate::chain::{Candidate, Header};
+use crate::disk::testing::Blocked;
 use crate::disk::{MemoryDisk, record};
 use crate::server::Work;
-use crate::server::storage::{Committed, State};
+use crate::server::storage::{Committed, Replacement, State};
 use crate::server::testing::{TestServer, id, opening};
+use serde_json::value::RawValue;
 
 pub(crate) const DIFFICULTY: u8 = 4;
 
@@ -41,7 +43,7 @@ fn good_disk(setup: &Setup) -> MemoryDisk {
     disk
 }
 
-fn recover(setup: Setup, disk: &MemoryDisk) -> Result<Server, Unreadable> {
+fn recover(setup: Setup, disk: &dyn Disk) -> Result<Server, Unreadable> {
     let id = ServerId::new(1).unwrap();
     Server::recover(Arc::new(setup), id, disk, stream(1, "test"), Time::ZERO)
 }
@@ -177,6 +179,59 @@ fn a_snapshot_at_an_impossible_position_is_refused() {
             disk.write("snapshot", &record::write(&checkpoint)).unwrap();
         };
         assert_unreadable(forged, "snapshot", "no snapshot can end at height");
+    }
+}
+
+#[test]
+fn a_damaged_snapshot_or_replacement_is_refused() {
+    let setup = setup();
+    let (block, _) = block(&setup.genesis, &setup.opening, DIFFICULTY);
+    let Setup { opening: ledger, membership, .. } = setup;
+    let unpaid = Checkpoint { block, ledger, membership, proof: None };
+    let change = |snapshot, after| record::write(&Replacement { snapshot, after, blocks: vec![] });
+    for (key, value, reason) in [
+        ("snapshot", "garbage".to_owned(), "not JSON"),
+        ("change", "garbage".to_owned(), "not JSON"),
+        ("change", change(Some(unpaid), Index(1)), "its ledger is"),
+        ("change", change(None, Index(u64::MAX)), "no block can follow height"),
+    ] {
+        assert_unreadable(|disk, _| disk.write(key, &value).unwrap(), key, reason);
+    }
+}
+
+/// These texts are in the events of released runs.
+#[test]
+fn a_malformed_record_is_refused_in_the_released_words() {
+    let many: Vec<_> = (0..65).map(|number| format!(r#""{number}":0"#)).collect();
+    for (json, reason) in [
+        ("7", "expected an object"),
+        (r#"{"after":1,"after":1}"#, "duplicate field `after`"),
+        (r#"{"after":1,"blocks":[],"extra":1}"#, "unknown field `extra`"),
+        (r#"{"after":1,"blocks":[],"snapshot":{}}"#, "snapshot: missing field `block`"),
+        (&format!("{{{}}}", many.join(",")), "an object has at most 64 fields"),
+    ] {
+        let value = record::write(&RawValue::from_string(json.to_owned()).unwrap());
+        assert_unreadable(|disk, _| disk.write("change", &value).unwrap(), "change", reason);
+    }
+}
+
+#[test]
+fn a_malformed_vote_is_refused_in_the_words_of_the_runs_revision() {
+    let mut disk = MemoryDisk::new();
+    disk.write("state", &record::write(&serde_json::json!({"term": 1, "vote": "x"}))).unwrap();
+    for (revision, reason) in [(0, "write S1 to S9"), (1, "write S1 to S25")] {
+        let mut setup = setup();
+        setup.rules.revision = Revision(revision);
+        let why = recover(setup, &disk).unwrap_err().why;
+        assert!(why.contains(reason), "{why}");
+    }
+}
+
+#[test]
+fn a_blocked_disk_is_not_taken_for_an_empty_one() {
+    for (lists_keys, key) in [(false, ""), (true, "state")] {
+        let error = recover(setup(), &Blocked { lists_keys }).unwrap_err();
+        assert_eq!(error, unreadable(key, "the disk cannot be used: no access"));
     }
 }
 

@@ -7,7 +7,7 @@ use crate::base::{AccountId, ClientId, Rule, Rules, Span};
 use crate::chain;
 use crate::disk::MemoryDisk;
 use crate::sign::Keyring;
-use raftbank_raft::{AppendEntries, Message, Position, Round};
+use raftbank_raft::{AppendEntries, InstallSnapshot, Message, Position, Round, Snapshot};
 
 pub(super) fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("a server's number")
@@ -31,6 +31,19 @@ pub(super) fn setup(voters: u8, rules: Rules) -> Arc<Setup> {
         setup.keys = Some(Keys::new(1, keyring, setup.genesis.hash()));
     }
     Arc::new(setup)
+}
+
+/// Builds Alice's unsigned request to pay Bob.
+pub(super) fn transfer(seq: u64, amount: u64) -> Request {
+    let operation = Operation::Transfer { to: AccountId::new(2).expect("Bob"), amount };
+    Request { operation, ..balance(seq) }
+}
+
+/// Builds Alice's balance check.
+pub(super) fn balance(seq: u64) -> Request {
+    let id = RequestId { client: ClientId::new(1).expect("Alice"), seq };
+    let lowest_unanswered = seq.saturating_sub(MAX_OUTSTANDING) + 1;
+    Request { id, lowest_unanswered, operation: Operation::Balance, signature: None }
 }
 
 /// Server S1 with its disk, its clock, and everything that it has output.
@@ -101,23 +114,21 @@ impl TestServer {
     }
 
     pub(super) fn request_transfer(&mut self, seq: u64, amount: u64) {
-        let client = ClientId::new(1).expect("Alice");
-        let operation = Operation::Transfer { to: AccountId::new(2).expect("Bob"), amount };
-        let id = RequestId { client, seq };
-        let lowest_unanswered = seq.saturating_sub(MAX_OUTSTANDING) + 1;
-        let request = Request { id, lowest_unanswered, operation, signature: None };
-        self.server.receive(Endpoint::Client(client), &Packet::Request(request), self.now);
+        self.request(transfer(seq, amount));
         self.run(Span::ms(100));
     }
 
-    pub(super) fn request_balance(&mut self) -> RequestId {
-        let client = ClientId::new(1).expect("Alice");
-        let id = RequestId { client, seq: 1 };
-        let operation = Operation::Balance;
-        let request = Request { id, lowest_unanswered: 1, operation, signature: None };
-        self.server.receive(Endpoint::Client(client), &Packet::Request(request), self.now);
+    /// Delivers a request from its client. No time passes.
+    pub(super) fn request(&mut self, request: Request) {
+        let client = Endpoint::Client(request.id.client);
+        self.server.receive(client, &Packet::Request(request), self.now);
         self.process_output();
-        id
+    }
+
+    pub(super) fn request_balance(&mut self) -> RequestId {
+        let request = balance(1);
+        self.request(request);
+        request.id
     }
 
     pub(super) fn verdicts(&self) -> Vec<Verdict> {
@@ -126,6 +137,21 @@ impl TestServer {
             _ => None,
         });
         replies.collect()
+    }
+
+    /// Returns the reason for the first block or snapshot that the server refused.
+    pub(super) fn refusal(&self) -> Option<String> {
+        self.facts.iter().find_map(|fact| match fact {
+            Fact::BlockRefused { why, .. } | Fact::SnapshotRefused { why, .. } => Some(why.clone()),
+            _ => None,
+        })
+    }
+
+    /// Delivers a snapshot in one chunk from S2, the leader of term 1.
+    pub(super) fn receive_snapshot(&mut self, Snapshot { last, membership, data }: Snapshot) {
+        let (term, total, round) = (Term(1), data.len() as u64, Round(1));
+        let chunk = InstallSnapshot { term, last, membership, total, offset: 0, data, round };
+        self.receive(2, Message::InstallSnapshot(chunk));
     }
 
     /// Delivers the first block from S2, the leader of term 1.

@@ -198,7 +198,7 @@ impl Values {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::TestServer;
+    use super::super::testing::{TestServer, transfer};
     use super::*;
     use crate::base::{Revision, Span};
 
@@ -270,5 +270,35 @@ mod tests {
         rules.revision = Revision(5);
         let used = UsedNumbers::on([server.disk.image()], rules);
         assert_eq!(used.first_unused(ClientId::new(1).unwrap()), HIGHEST_SEQ + 1);
+
+        let edited =
+            server.disk.image()["block/3"].replace(r#""seq":7"#, &format!(r#""seq":{}"#, u64::MAX));
+        let used = UsedNumbers::on([&Image::from([("block/3".into(), edited.into())])], rules);
+        assert_eq!(used.first_unused(ClientId::new(1).unwrap()), 1, "no client can have used it");
+    }
+
+    #[test]
+    fn other_damage_hides_numbers_if_it_can_hold_a_block_beyond_the_logs_end() {
+        for (key, unused) in [("snapshot", 8), ("change", 1_008), ("block/4", 1_008)] {
+            let mut disk = paid_twice().disk.image().clone();
+            disk.insert(key.into(), "garbage".into());
+            assert_eq!(first_unused(&[&disk])[0], unused, "{key}");
+            let used = UsedNumbers::on([&disk], Rules::ALL_ON);
+            assert_eq!(used.may_be_taken(&transfer(1, 10)), unused > 8, "{key}");
+        }
+    }
+
+    #[test]
+    fn a_number_may_be_taken_unless_its_block_shows_the_same_transfer() {
+        let mut server = paid_twice();
+        let taken = |server: &TestServer| {
+            let used = UsedNumbers::on([server.disk.image()], Rules::ALL_ON);
+            [(1, 10), (7, 10), (7, 11), (8, 10)]
+                .map(|(seq, amount)| used.may_be_taken(&transfer(seq, amount)))
+        };
+        assert_eq!(taken(&server), [false, false, true, false]);
+        assert!(server.server.compact_now(server.now));
+        server.run(Span::secs(1));
+        assert_eq!(taken(&server), [true, false, true, false], "only block 3 is left");
     }
 }

@@ -142,3 +142,12 @@ fn batches_are_incremental_between_full_copies() {
     assert_eq!(builder.take(), Next { number: 12, keys: Some(Set::new()) });
     assert_eq!(builder.newest(), 12);
 }
+
+#[test]
+fn a_blocked_disk_is_neither_recovered_nor_compared() {
+    for lists_keys in [false, true] {
+        let mut disk = crate::disk::testing::Blocked { lists_keys };
+        assert!(matches!(missing(Vec::new(), &disk), Err(DiskError::Blocked { .. })));
+        assert!(matches!(recover(Vec::new(), &mut disk), Err(DiskError::Blocked { .. })));
+    }
+}

@@ -3,11 +3,15 @@
 //! The server under test is S1. S2 leads the cluster of S1, S2 and S3; S4 is not a member.
 
 use super::tests::{SIGNED, chain, send, sign};
+use crate::base::Rules;
+use crate::base::random::stream;
 use crate::chain::BlockProof;
+use crate::disk::Disk;
 use crate::server::testing::{TestServer, id};
 use crate::server::*;
-use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Text};
-use raftbank_raft::{InstallSnapshot, Message, Round, Snapshot};
+use crate::sign::{
+    Answer, BlockId, CertificateError, CommitCertificate, ElectionCertificate, Text,
+};
 
 /// For each signature: the claimed signer and the actual signer.
 type Signers = &'static [(u8, u8)];
@@ -54,13 +58,6 @@ fn with_proof(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
     let mut proof = block.proof().expect("it is signed").clone();
     change(&mut proof);
     block.with_proof(proof)
-}
-
-fn refusal(follower: &TestServer) -> Option<String> {
-    follower.facts.iter().find_map(|fact| match fact {
-        Fact::BlockRefused { why, .. } | Fact::SnapshotRefused { why, .. } => Some(why.clone()),
-        _ => None,
-    })
 }
 
 #[test]
@@ -119,7 +116,7 @@ fn an_opening_block_with_a_flawed_election_certificate_is_refused() {
         let block = with_proof(block, |proof| proof.election = election);
         send(&mut follower, &[block], MessageProof::None);
         assert_eq!(follower.server.raft().last_index() == Index(1), expected.is_none());
-        let why = refusal(&follower).unwrap_or_default();
+        let why = follower.refusal().unwrap_or_default();
         assert!(why.contains(expected.unwrap_or_default()), "{why}");
     }
 }
@@ -133,7 +130,7 @@ fn a_membership_change_with_a_flawed_certificate_is_refused() {
         let (mut follower, _) = follower();
         let last = with_proof(&blocks[2], |proof| proof.change = Some(certificate));
         send(&mut follower, &[&blocks[..2], &[last]].concat(), MessageProof::None);
-        let why = refusal(&follower);
+        let why = follower.refusal();
         assert_eq!(follower.server.raft().last_index() == Index(3), why.is_none());
         why
     };
@@ -154,14 +151,9 @@ fn a_snapshot_with_a_flawed_certificate_is_refused() {
         let membership = setup.membership.clone();
         let checkpoint =
             Checkpoint { block: block.clone(), ledger, membership, proof: proof.map(Arc::new) };
-        let Snapshot { last, membership, data } = checkpoint.to_snapshot();
-        let term = Term(1);
-        let total = data.len() as u64;
-        let round = Round(1);
-        let part = InstallSnapshot { term, last, membership, total, offset: 0, data, round };
         let (mut follower, _) = follower();
-        follower.receive(2, Message::InstallSnapshot(part));
-        let why = refusal(&follower);
+        follower.receive_snapshot(checkpoint.to_snapshot());
+        let why = follower.refusal();
         assert_eq!(follower.server.base() == Index(1), why.is_none());
         why.unwrap_or_default()
     };
@@ -184,4 +176,57 @@ fn a_snapshot_with_a_flawed_certificate_is_refused() {
     ] {
         assert_eq!(refusal_of(Some(CheckpointProof { elections, ..valid.clone() })), why);
     }
+}
+
+#[test]
+fn a_server_that_does_not_sign_ignores_a_snapshots_certificate() {
+    let (_, setup) = follower();
+    let block = chain(&setup, &[None]).remove(0);
+    let commit = commit(&setup, FORGED, block.id());
+    let proof = Some(Arc::new(CheckpointProof { commit, elections: vec![], changes: vec![] }));
+    let Setup { opening: ledger, membership, .. } = setup;
+    let mut follower = TestServer::new(3, Rules::ALL_ON);
+    follower.receive_snapshot(Checkpoint { block, ledger, membership, proof }.to_snapshot());
+    assert_eq!(follower.server.applied(), Index(1));
+}
+
+#[test]
+fn votes_for_a_log_need_the_signature_of_its_last_block() {
+    let (_, setup) = follower();
+    let votes = election(&setup, MAJORITY, 2, chain(&setup, &[None])[0].id());
+    let verifier = setup.keys.unwrap().verifier;
+    assert_eq!(votes.verify(&verifier, &setup.membership), Err(CertificateError::NoMaker));
+}
+
+/// The slow disk lets S1 apply block 1 while its only certificate is for block 2.
+#[test]
+fn no_snapshot_is_taken_at_a_block_without_its_own_certificate() {
+    let (mut follower, setup) = follower();
+    let blocks = chain(&setup, &[None, None]);
+    follower.syncs = false;
+    send(&mut follower, &blocks[..1], MessageProof::None);
+    let first = follower.server.last_ticket;
+    send(&mut follower, &blocks, MessageProof::Commit(commit(&setup, MAJORITY, blocks[1].id())));
+    for (ticket, applied) in [(first, 1), (follower.server.last_ticket, 2)] {
+        follower.server.synced(ticket, follower.now);
+        assert_eq!(follower.server.applied(), Index(applied));
+        assert_eq!(follower.server.compact_now(follower.now), applied == 2);
+    }
+}
+
+#[test]
+fn a_stored_certificate_commits_nothing_once_the_log_has_lost_a_block() {
+    let (mut follower, setup) = follower();
+    let blocks = chain(&setup, &[None, None]);
+    let certificate = commit(&setup, MAJORITY, blocks[0].id());
+    send(&mut follower, &blocks[..1], MessageProof::Commit(certificate));
+    send(&mut follower, &blocks, MessageProof::None);
+    let commit_on = |disk: &dyn Disk| {
+        let server =
+            Server::recover(setup.clone().into(), id(1), disk, stream(1, "test"), Time::ZERO);
+        server.unwrap().raft().commit()
+    };
+    assert_eq!(commit_on(&follower.disk), Index(1));
+    follower.disk.remove("block/2").unwrap();
+    assert_eq!(commit_on(&follower.disk), Index::ZERO);
 }

@@ -1,9 +1,11 @@
 //! Tests that a signing server, S1, ignores messages without a valid signature or certificate.
 
-use crate::base::{Rule, Rules, Span};
+use crate::bank::{Request, Transaction};
+use crate::base::{ClientId, Rule, Rules, Span};
 use crate::chain::testing::mine;
 use crate::chain::{BlockProof, Candidate};
-use crate::server::testing::{TestServer, id};
+use crate::disk::MemoryDisk;
+use crate::server::testing::{TestServer, id, setup, transfer};
 use crate::server::*;
 use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Signature, Text};
 use raftbank_raft::{AppendEntries, AppendEntriesReply, AppendOutcome, Message, Position};
@@ -76,55 +78,109 @@ fn a_vote_needs_the_candidates_signature_on_one_last_block() {
     let setup = voter.server.setup().clone();
     let genesis = setup.genesis.id();
     let higher = BlockId { term: Term(1), height: Index(1), ..genesis };
-    // S3 claims one last block in its request, and may sign another.
-    let mut ask = |term: u64, claims: BlockId, signs: BlockId, signer: u8| {
-        let (term, candidate) = (Term(term), id(3));
+    // A candidate claims one last block in its request, and may sign another.
+    let mut ask = |from: u8, term: u64, claims: BlockId, signs: BlockId, signer: u8| {
+        let (term, candidate) = (Term(term), id(from));
         let last_log = Position { term: claims.term, index: claims.height };
         let request = RequestVote { term, last_log, pre_vote: false, transfer: false };
         let signature = sign(&setup, signer, &Text::Vote { term, candidate, last: signs });
         let proof = MessageProof::Vote(signs, signature);
-        voter.receive_signed(3, Message::RequestVote(request), proof);
+        voter.receive_signed(from, Message::RequestVote(request), proof);
         votes(&voter)
     };
-    assert_eq!(ask(2, higher, genesis, 3), 0, "it signs a shorter log than it claims");
-    assert_eq!(ask(2, genesis, genesis, 2), 0, "another server has signed");
-    assert_eq!(ask(2, genesis, genesis, 3), 1);
-    assert_eq!(ask(2, genesis, genesis, 3), 2, "the first vote may have been lost");
-    assert_eq!(ask(2, higher, higher, 3), 2, "that would be a second vote in one term");
-    assert_eq!(ask(3, higher, higher, 3), 3);
+    assert_eq!(ask(3, 2, higher, genesis, 3), 0, "it signs a shorter log than it claims");
+    assert_eq!(ask(3, 2, genesis, genesis, 2), 0, "another server has signed");
+    assert_eq!(ask(3, 2, genesis, genesis, 3), 1);
+    assert_eq!(ask(3, 2, genesis, genesis, 3), 2, "the first vote may have been lost");
+    assert_eq!(ask(2, 2, higher, higher, 2), 2, "the vote is spent");
+    assert_eq!(ask(3, 1, higher, higher, 3), 2, "that term is over");
+    assert_eq!(ask(3, 2, higher, higher, 3), 2, "that would be a second vote in one term");
+    assert_eq!(ask(3, 3, higher, higher, 3), 3);
 }
 
 #[test]
-fn unsigned_votes_and_acknowledgements_are_ignored() {
-    for signs in [false, true] {
-        let mut candidate = TestServer::new(3, SIGNED.without(Rule::PreVote));
-        candidate.run(Span::ms(300));
-        let setup = candidate.server.setup().clone();
-        let term = candidate.server.raft().term();
-        let last = setup.genesis.id();
-        let vote = Text::Vote { term, candidate: id(1), last };
-        let proof = |proof| if signs { proof } else { MessageProof::None };
-        let reply = RequestVoteReply { term, granted: true, pre_vote: false };
-        let signature = sign(&setup, 2, &vote);
-        let signed = proof(MessageProof::Vote(last, signature));
-        candidate.receive_signed(2, Message::RequestVoteReply(reply), signed);
-        assert_eq!(candidate.server.raft().role() == Role::Leader, signs);
+fn an_unsigned_vote_request_is_ignored() {
+    let mut voter = TestServer::new(3, SIGNED);
+    let last_log = Position::default();
+    let request = RequestVote { term: Term(1), last_log, pre_vote: false, transfer: false };
+    voter.receive(3, Message::RequestVote(request));
+    assert_eq!((voter.server.raft().term(), votes(&voter)), (Term(0), 0));
+}
 
-        // With a signed vote it is elected in both cases. It sends its first block, and S2
-        // acknowledges it.
-        let signed = MessageProof::Vote(last, signature);
-        candidate.receive_signed(2, Message::RequestVoteReply(reply), signed);
-        candidate.run(Span::ms(40));
-        let block = candidate.server.tip().id();
-        assert_eq!(block.height, Index(1), "it has made a block");
-        let signature = sign(&setup, 2, &Text::Answer(block));
-        let answer = Answer { height: block.height, hash: block.hash, signature };
-        let outcome = AppendOutcome::Accepted { match_index: block.height };
+#[test]
+fn a_vote_or_acknowledgement_counts_only_with_its_senders_signature_on_the_right_block() {
+    let mut server = TestServer::new(3, SIGNED.without(Rule::PreVote));
+    server.run(Span::ms(300));
+    let setup = server.server.setup().clone();
+    let term = server.server.raft().term();
+    let genesis = setup.genesis.id();
+
+    let vote = |signer, last| {
+        let signature = sign(&setup, signer, &Text::Vote { term, candidate: id(1), last });
+        MessageProof::Vote(last, signature)
+    };
+    let other = BlockId { hash: Hash::ZERO, ..genesis };
+    let proofs = [MessageProof::None, vote(3, genesis), vote(2, other), vote(2, genesis)];
+    let is_elected = proofs.map(|proof| {
+        let reply = RequestVoteReply { term, granted: true, pre_vote: false };
+        server.receive_signed(2, Message::RequestVoteReply(reply), proof);
+        server.server.raft().role() == Role::Leader
+    });
+    assert_eq!(is_elected, [false, false, false, true]);
+
+    // The leader mines two blocks, and S2 claims to have one of them.
+    server.run(Span::ms(40));
+    let first = server.server.tip().id();
+    server.server.mine_empty(server.now);
+    server.run(Span::ms(40));
+    let second = server.server.tip().id();
+    let answer = |signer, block: BlockId| {
+        let signature = sign(&setup, signer, &Text::Answer(block));
+        MessageProof::Answer(Answer { height: block.height, hash: block.hash, signature })
+    };
+    for (claimed, proof, applied) in [
+        (first, MessageProof::None, 0),
+        (first, answer(3, first), 0),
+        (first, answer(2, BlockId { hash: Hash::ZERO, ..first }), 0),
+        (first, answer(2, second), 0),
+        (second, answer(2, first), 0),
+        (first, answer(2, first), 1),
+    ] {
+        let outcome = AppendOutcome::Accepted { match_index: claimed.height };
         let reply = AppendEntriesReply { term, outcome, round: Round(1) };
-        let signed = proof(MessageProof::Answer(answer));
-        candidate.receive_signed(2, Message::AppendEntriesReply(reply), signed);
-        assert_eq!(candidate.server.applied() == block.height, signs);
+        server.receive_signed(2, Message::AppendEntriesReply(reply), proof.clone());
+        assert_eq!(server.server.applied(), Index(applied), "{proof:?}");
     }
+
+    // A leader commits only by its own count, so it keeps no certificate that it is sent.
+    send(&mut server, &[], certificate(&setup, &[2, 3], second));
+    let kept = server.server.excerpt().and_then(|chain| chain.commit).expect("it has committed");
+    assert_eq!(kept.answers[&id(2)].height, first.height);
+}
+
+#[test]
+fn a_transfer_needs_its_payers_signature_on_that_amount() {
+    let mut alone = TestServer::new(1, SIGNED);
+    alone.run(Span::secs(1));
+    let keys = alone.server.setup().keys.clone().expect("servers sign");
+    let signed = |client, amount| {
+        let text = Transaction::from_request(&transfer(1, amount)).expect("a transfer").text();
+        Some(keys.signer(Endpoint::Client(ClientId::new(client).expect("a client"))).sign(&text))
+    };
+    let replies = [None, signed(2, 5), signed(1, 6), signed(1, 5)].map(|signature| {
+        alone.request(Request { signature, ..transfer(1, 5) });
+        alone.run(Span::ms(100));
+        alone.verdicts().len()
+    });
+    assert_eq!(replies, [0, 0, 0, 1]);
+}
+
+#[test]
+fn an_unsigned_block_on_a_disk_is_refused() {
+    let setup = setup(3, SIGNED);
+    let block = mine(Candidate::build(&setup.genesis, Term(1), 4, &setup.opening, []));
+    let disk = MemoryDisk::from_image(disk_image(Term(1), &[block]));
+    assert_eq!(excerpt_of_disk(&setup, &disk).unwrap_err().key, "block/1");
 }
 
 #[test]

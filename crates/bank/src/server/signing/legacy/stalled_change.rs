@@ -120,3 +120,51 @@ impl SavedBank<'_> {
         Some([lowered_end].into_iter().chain(removed.map(removal)))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::{Membership, Term};
+    use crate::chain::Candidate;
+    use crate::chain::testing::mine;
+    use crate::server::disk_image;
+    use crate::server::signing::tests::{SIGNED, chain, sign};
+    use crate::server::testing::{id, setup};
+    use crate::sign::{ElectionCertificate, Text};
+
+    /// Builds a log by S2 whose second block opens term 2 with a change that nothing certifies.
+    fn stalled_log(setup: &Setup) -> [Block; 2] {
+        let first = chain(setup, &[None]).remove(0);
+        let (term, leader, last) = (Term(2), id(2), first.id());
+        let vote = Text::Vote { term, candidate: leader, last };
+        let votes = [2, 3].map(|voter| (id(voter), sign(setup, voter, &vote))).into();
+        let maker = first.proof().map(|proof| (proof.leader, proof.signature));
+        let election = ElectionCertificate { term, candidate: leader, last, maker, votes };
+        let members = Membership::new(setup.membership.voters().clone(), [id(4)].into());
+        let candidate = Candidate::build(&first, term, 4, &setup.opening, []);
+        let block = mine(candidate.with_membership(members.ok()));
+        let signature = sign(setup, 2, &Text::Block(block.id()));
+        let election = Some(Arc::new(election));
+        let proof = BlockProof { leader, signature, election, change: None, transfers: vec![] };
+        [first, block.with_proof(proof)]
+    }
+
+    #[test]
+    fn a_block_is_removed_only_if_no_quorum_can_have_had_it() {
+        let setup = setup(3, SIGNED);
+        let log = stalled_log(&setup);
+        let [short, long] = [1, 2].map(|length| disk_image(Term(2), &log[..length]));
+        let unreadable = Image::from([("state".into(), "garbage".into())]);
+        let mut shortened = short.clone();
+        let state = State { term: Term(2), end: Some(LogEnd::of(&log[1])), ..State::default() };
+        shortened.insert("state".into(), record::write(&state).into());
+        for (third, is_removed) in
+            [(&short, true), (&long, false), (&unreadable, false), (&shortened, false)]
+        {
+            let disks = ServerId::first(3).zip([&short, &long, third].map(Image::clone)).collect();
+            let writes = mend_stalled_change(&setup, &disks);
+            assert_eq!(writes.contains(&(id(2), removal(Index(2)))), is_removed);
+            assert_eq!(writes.is_empty(), !is_removed);
+        }
+    }
+}
