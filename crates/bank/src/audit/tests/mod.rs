@@ -1,5 +1,6 @@
 //! Tests of the audit with real signed blocks.
 
+mod files;
 mod findings;
 mod fixture;
 mod pairs;
