@@ -85,6 +85,7 @@ mod tests {
             ("--1", Err(NotANumber)),
             ("+1", Err(NotANumber)),
             ("1e3", Err(NotANumber)),
+            ("x.5", Err(NotANumber)),
             ("1.2.3", Err(NotANumber)),
             ("0x10", Err(NotANumber)),
             ("NaN", Err(NotANumber)),

@@ -31,3 +31,19 @@ pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D:
         other => u64::deserialize(other).map_err(D::Error::custom),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn only_a_whole_number_in_range_is_read() {
+        for number in [MAX, u64::MAX] {
+            assert_eq!(deserialize(value(number)).ok(), Some(number));
+        }
+        for other in [json!(-1), json!(1.5), json!("x"), json!("18446744073709551616")] {
+            assert!(deserialize(&other).is_err(), "{other}");
+        }
+    }
+}

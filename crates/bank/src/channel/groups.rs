@@ -299,6 +299,13 @@ mod tests {
     }
 
     #[test]
+    fn a_partition_needs_a_group_and_each_group_a_member() {
+        let new = |groups: &[Vec<Endpoint>]| Groups::new(groups.iter().cloned());
+        assert_eq!(new(&[]), Err(GroupsError::NoGroups));
+        assert_eq!(new(&[Vec::new()]), Err(GroupsError::EmptyGroup { position: 1 }));
+    }
+
+    #[test]
     fn groups_decide_which_endpoints_connect() {
         let groups = parse("S1-Alice;S2-S3").unwrap();
         for (one, other, expected) in [

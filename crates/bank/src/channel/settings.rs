@@ -190,6 +190,11 @@ mod tests {
             ),
         ] {
             assert_eq!(settings.validate(), Err(expected.to_owned()));
+            let Settings { delay_min, delay_max, loss, duplication, corruption } = settings;
+            if duplication == 0 && corruption == 0 {
+                let link = LinkSettings { delay_min, delay_max, loss };
+                assert_eq!(link.validate(), Err(expected.to_owned()));
+            }
         }
     }
 

@@ -273,6 +273,24 @@ fn a_stale_reply_skips_to_an_unused_sequence_number() {
 }
 
 #[test]
+fn an_outcome_for_a_doubted_number_counts_only_if_a_block_confirms_it() {
+    let paid = Verdict::Committed { height: Index(9) };
+    let unknown = Verdict::Stale { lowest_accepted: 2 };
+    for (in_doubt, found, expected) in
+        [(false, None, committed(1).verdict), (true, None, unknown), (true, Some(paid), paid)]
+    {
+        let mut before = client(3);
+        before.submit(transfer(5), None, Time(1)).unwrap();
+        let (servers, rng) = (ServerId::first(3), stream(2, "Alice"));
+        let mut after =
+            Client::recover(alice(), servers, CONFIG, rng, before.saved(), Time(2)).unwrap();
+        after.doubt_requests(|_| in_doubt);
+        after.receive_or_look_up(server(1), committed(1), Time(3), |_| found);
+        assert_eq!(after.requests()[0].status, Status::Done { verdict: expected, at: Time(3) });
+    }
+}
+
+#[test]
 fn a_recovered_client_resends_all_unanswered_requests() {
     let mut before = client(3);
     for amount in 1..=3 {
