@@ -376,6 +376,14 @@ mod tests {
     }
 
     #[test]
+    fn a_later_chunk_of_an_older_snapshot_is_ignored() {
+        let mut raft = follower();
+        raft.store_chunk(&chunk(2, 6, 0, 4));
+        assert_eq!(raft.store_chunk(&chunk(2, 5, 4, 8)), 0);
+        assert_eq!(raft.store_chunk(&chunk(2, 6, 4, 8)), 8);
+    }
+
+    #[test]
     fn a_monotonic_log_refuses_a_snapshot_that_ends_earlier() {
         let mut raft = follower();
         raft.push(TermOnly(Term(2)));
@@ -386,6 +394,7 @@ mod tests {
         assert!(raft.completes(id(1), &below).is_some(), "Raft alone would take it");
         raft.switches.monotonic_log_end = true;
         assert_eq!(raft.completes(id(1), &below), None);
+        assert_eq!(raft.store_chunk(&below), 0, "the leader must not think that it arrived");
         let above = InstallSnapshot { last: Position { term: Term(2), index: Index(5) }, ..below };
         assert!(raft.completes(id(1), &above).is_some());
     }

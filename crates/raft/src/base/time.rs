@@ -206,8 +206,13 @@ mod tests {
             assert_eq!(Span(us).to_string().parse(), Ok(Span(us)), "{text}");
         }
         let too_long = ["18446744073709551615ms", "18446744073709551616us", "1e99s", "infs"];
+        let overflowing = [
+            "340282366920938463463374607431768211455s",
+            "340282366920938463463374607431768211455e-1us",
+            "0.1e-2147483648s",
+        ];
         let malformed = ["", "s", ".s", "1es", ".+5s", "-2s", "-0s", "1,5s", "2m", "1s2", "NaNs"];
-        for text in malformed.iter().chain(&too_long) {
+        for text in malformed.iter().chain(&too_long).chain(&overflowing) {
             assert_eq!(text.parse::<Span>(), Err(SpanError), "{text}");
             assert_eq!(Span::parse_in(text, Span::ms(1)), Err(SpanError), "{text}");
         }

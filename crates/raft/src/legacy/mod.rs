@@ -61,4 +61,17 @@ mod tests {
             assert_eq!(Switches::new(rules), expected, "revision {revision}");
         }
     }
+
+    #[test]
+    fn the_oldest_engine_is_tried_only_for_rules_that_it_could_have_written() {
+        let oldest = |mut rules: Rules, revision, identity| {
+            rules.revision = Revision(revision);
+            rules.identity = identity;
+            rules.for_oldest_engine().map(|rules| rules.revision)
+        };
+        assert_eq!(oldest(Rules::ALL_ON, 1, None), Some(Revision::OLDEST));
+        assert_eq!(oldest(Rules::ALL_ON, 2, None), None);
+        assert_eq!(oldest(Rules::ALL_ON, 1, Some(crate::base::Identity(7))), None);
+        assert_eq!(oldest(Rules::ALL_ON.with(Rule::Signatures), 1, None), None);
+    }
 }

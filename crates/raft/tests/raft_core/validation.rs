@@ -1,12 +1,15 @@
-//! The checked API: bad ids, settings, stored state, proposals and snapshots give typed errors.
+//! The checked API: bad ids, settings, stored state, proposals and snapshots give typed errors, and
+//! impossible replies are ignored.
 
 use crate::disk::Proposal;
 use proptest::prelude::*;
+use raftbank_raft::base::{Identity, Revision, Rule, Rules};
 use raftbank_raft::{
-    AppendEntriesReply, AppendOutcome, ChangeRefused, CompactError, Config, ConfigError,
-    DEFAULT_MAX_UNCOMMITTED_ENTRIES, HardState, Index, MAX_INDEX, MAX_SNAPSHOT_BYTES, Membership,
-    Message, NotLeader, Position, Raft, RequestVoteReply, Rng, Role, Round, ServerId, Snapshot,
-    Span, StartError, Stored, StoredError, Term, Time, TryProposeError, Writes,
+    AppendEntries, AppendEntriesReply, AppendOutcome, ChangeRefused, CompactError, Config,
+    ConfigError, DEFAULT_MAX_UNCOMMITTED_ENTRIES, Flow, HardState, Index, InstallSnapshotReply,
+    MAX_INDEX, MAX_SNAPSHOT_BYTES, Membership, Message, NotLeader, Position, ProposeError, Raft,
+    RequestVoteReply, Rng, Role, Round, ServerId, Snapshot, Span, StartError, Stored, StoredError,
+    Term, Time, TryProposeError, Writes,
 };
 use test_effort::effort;
 
@@ -183,6 +186,8 @@ fn a_bad_proposal_is_refused_and_changes_nothing() {
     acknowledge(&mut raft, 2, 1);
     let skips_joint_step = TryProposeError::Change(ChangeRefused::NotTheNextStep);
     assert_eq!(raft.try_propose(change()), Err(skips_joint_step));
+    assert_eq!(raft.propose(change()), Err(ProposeError::Change(ChangeRefused::NotTheNextStep)));
+    assert_eq!(raft.plan_change(&voters(3).joint_with(&voters(2))), Err(ChangeRefused::Joint));
     raft.transfer_leadership(id(2), Time::ZERO).unwrap();
     assert_eq!(raft.try_propose(entry(1)), Err(TryProposeError::Transferring(id(2))));
     assert_eq!((raft.last_index(), raft.membership()), (Index(1), &voters(3)));
@@ -239,6 +244,73 @@ fn a_bad_snapshot_is_refused_and_changes_nothing() {
         assert_eq!(at(1, b"y"), Err(CompactError::NothingToCompact { base: Index(1) }));
         assert_eq!(raft.snapshot(), snapshot(1, 1, b"x").as_ref());
     }
+}
+
+#[test]
+fn a_reply_about_something_that_was_never_sent_changes_no_progress() {
+    let compacted = snapshot(1, 5, b"data").map(|base| Snapshot { membership: voters(3), ..base });
+    let mut raft = leader(3, stored(1, 0, compacted, &[]));
+    let (term, round) = (raft.term(), Round(1));
+    let rejects = |index| {
+        let outcome =
+            AppendOutcome::Rejected { prev_index: Index(index), last_match: Position::default() };
+        Message::AppendEntriesReply(AppendEntriesReply { term, outcome, round })
+    };
+    let has_bytes = |index, received| {
+        let last = Position { term: Term(1), index: Index(index) };
+        Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, round })
+    };
+
+    // S2 is being sent the snapshot. S3 is up to date but for entry 6, which is not sent yet.
+    drain(&mut raft);
+    raft.step(id(2), rejects(5), Time::ZERO);
+    acknowledge(&mut raft, 3, 5);
+    raft.try_propose(entry(2)).unwrap();
+    let flows = |raft: &Server| [2, 3].map(|peer| raft.progress(id(peer)).unwrap().flow().clone());
+    let before = flows(&raft);
+    assert!(matches!(before, [Flow::Snapshot { .. }, Flow::Replicate { .. }]));
+    for (from, reply) in [
+        (2, has_bytes(4, 4)),
+        (2, has_bytes(5, 5)),
+        (2, rejects(5)),
+        (3, rejects(6)),
+        (4, has_bytes(5, 4)),
+    ] {
+        raft.step(id(from), reply.clone(), Time::ZERO);
+        assert_eq!(flows(&raft), before, "{reply:?}");
+    }
+}
+
+#[test]
+fn with_signatures_an_append_that_would_move_the_logs_end_back_is_ignored() {
+    for (rules, last_term) in [(Rules::ALL_ON, 1), (Rules::ALL_ON.with(Rule::Signatures), 2)] {
+        let config = Config { rules, ..Config::new(id(1), voters(3)) };
+        let mut raft = start(config, stored(2, 0, None, &[2])).unwrap();
+        let append = AppendEntries {
+            term: Term(3),
+            prev_log: Position::default(),
+            entries: vec![entry(1)],
+            leader_commit: Index(0),
+            round: Round(1),
+        };
+        raft.step(id(2), Message::AppendEntries(append), Time::ZERO);
+        assert_eq!(raft.last_term(), Term(last_term));
+    }
+}
+
+#[test]
+fn a_leader_takes_no_commit_index_from_outside() {
+    let mut raft = leader(3, stored(1, 0, None, &[1]));
+    raft.learn_commit(Index(1));
+    assert_eq!(raft.commit(), Index(0));
+}
+
+#[test]
+fn a_newer_revision_or_a_malformed_identity_is_refused() {
+    assert!(Revision::CURRENT.check().is_ok());
+    assert!(Revision(Revision::CURRENT.0 + 1).check().is_err());
+    let identity = |json| serde_json::from_str::<Identity>(json).ok();
+    assert_eq!([r#""1f""#, r#""1g""#].map(identity), [Some(Identity(31)), None]);
 }
 
 #[test]
