@@ -129,8 +129,9 @@ mod tests {
     use crate::chain::testing::mine;
     use crate::server::disk_image;
     use crate::server::signing::tests::{SIGNED, chain, sign};
+    use crate::server::storage::Committed;
     use crate::server::testing::{id, setup};
-    use crate::sign::{ElectionCertificate, Text};
+    use crate::sign::{Answer, ElectionCertificate, Text};
 
     /// Builds a log by S2 whose second block opens term 2 with a change that nothing certifies.
     fn stalled_log(setup: &Setup) -> [Block; 2] {
@@ -149,22 +150,47 @@ mod tests {
         [first, block.with_proof(proof)]
     }
 
+    /// Builds the certificate in which S2 and S3 acknowledge a block.
+    fn certificate(setup: &Setup, block: &Block) -> CommitCertificate {
+        let answer = |server| {
+            let signature = sign(setup, server, &Text::Answer(block.id()));
+            (id(server), Answer { height: block.height(), hash: block.hash(), signature })
+        };
+        CommitCertificate { term: block.term(), answers: [2, 3].map(answer).into() }
+    }
+
     #[test]
-    fn a_block_is_removed_only_if_no_quorum_can_have_had_it() {
+    fn a_block_is_removed_only_if_it_is_unsound_and_cannot_be_committed() {
         let setup = setup(3, SIGNED);
         let log = stalled_log(&setup);
+        let [first, block] = &log;
+        let disk = |blocks: &[Block], state: State| {
+            let mut disk = disk_image(Term(2), blocks);
+            disk.insert("state".into(), record::write(&State { term: Term(2), ..state }).into());
+            disk
+        };
         let [short, long] = [1, 2].map(|length| disk_image(Term(2), &log[..length]));
         let unreadable = Image::from([("state".into(), "garbage".into())]);
-        let mut shortened = short.clone();
-        let state = State { term: Term(2), end: Some(LogEnd::of(&log[1])), ..State::default() };
-        shortened.insert("state".into(), record::write(&state).into());
-        for (third, is_removed) in
-            [(&short, true), (&long, false), (&unreadable, false), (&shortened, false)]
-        {
-            let disks = ServerId::first(3).zip([&short, &long, third].map(Image::clone)).collect();
-            let writes = mend_stalled_change(&setup, &disks);
-            assert_eq!(writes.contains(&(id(2), removal(Index(2)))), is_removed);
-            assert_eq!(writes.is_empty(), !is_removed);
+        let end = Some(LogEnd { height: Index(3), ..LogEnd::of(block) });
+        let [lost_it, lost_next] =
+            [1, 2].map(|length| disk(&log[..length], State { end, ..State::default() }));
+        let change = Some(certificate(&setup, first).into());
+        let certified = block.with_proof(BlockProof { change, ..block.proof().unwrap().clone() });
+        let sound = disk_image(Term(2), &[first.clone(), certified]);
+        let certificate = Some(certificate(&setup, block));
+        let committed =
+            disk(&log, State { committed: Committed::of(block), certificate, ..State::default() });
+
+        let writes = |second: &Image, third: &Image| {
+            let disks = ServerId::first(3).zip([&short, second, third].map(Image::clone)).collect();
+            mend_stalled_change(&setup, &disks)
+        };
+        assert!(writes(&long, &short).contains(&(id(2), removal(Index(2)))));
+        for third in [&long, &unreadable, &lost_it] {
+            assert_eq!(writes(&long, third), [], "S3 has {third:?}");
+        }
+        for second in [&short, &sound, &committed, &lost_next] {
+            assert_eq!(writes(second, &short), [], "S2 has {second:?}");
         }
     }
 }
