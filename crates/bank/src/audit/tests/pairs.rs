@@ -1,7 +1,8 @@
 //! Tests of each kind of contradictory pair of statements.
 
+use super::fixture::Fixture;
 use crate::audit::{Pair, Statements};
-use crate::base::{Hash, Index, ServerId, Term};
+use crate::base::{Endpoint, Hash, Index, ServerId, Term};
 use crate::sign::{BlockId, Text};
 
 fn server(number: usize) -> ServerId {
@@ -70,6 +71,16 @@ fn a_vote_below_an_acknowledged_block_convicts() {
     assert_eq!(convicts(&[answer, vote(2, 1, last)], &[]), None, "the vote came first");
     let lower = Text::Answer(block(5, 2, 3));
     assert_eq!(convicts(&[lower, answer, vote(3, 1, last)], &[]), Some(Pair::VoteForLess));
+}
+
+#[test]
+fn a_conviction_needs_the_signatures_of_both_statements() {
+    let fixture = Fixture::new();
+    let signature = |text| fixture.sign(Endpoint::Server(server(3)), text);
+    let [first, second] = [1, 2].map(|candidate| vote(2, candidate, block(1, 1, 4)));
+    let mut statements = Statements::default();
+    statements.add(server(3), first);
+    assert!(statements.add_signed(server(3), second, signature(second)).is_none());
 }
 
 #[test]
