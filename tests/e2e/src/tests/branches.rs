@@ -1,5 +1,6 @@
 //! Tests of time travel and of branching a run at an earlier moment.
 
+use super::in_memory::asks_before_leaving;
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::json;
@@ -72,4 +73,31 @@ pub(crate) async fn two_branches_are_compared(page: &Page) {
     let state = page.state().await;
     assert_eq!((&state["live"], &state["looking_at_ms"]), (&json!(true), &json!(null)), "{state}");
     page.assert_no_violations().await;
+}
+
+/// A branch returns after a reload, and with Back from a file that has the same address. The browser
+/// asks before a reload only if the tab's storage refuses the moves.
+pub(crate) async fn unsaved_moves_return(page: &Page) {
+    page.leader_in_real_time().await;
+    page.pause().await;
+    page.button("Step back").click().await;
+    page.run("raftbank.act('crash S1')", vec![]).await;
+    let branch = page.region("Timeline").named("S1 crashes at");
+    branch.appears().await;
+    assert!(!asks_before_leaving(page).await);
+    page.reload().await;
+    branch.appears().await;
+
+    page.drop_file("Alice Bob 5").await;
+    page.sidebar().shows("A file of payments").await;
+    page.client().back().await.expect("the browser goes back");
+    branch.appears().await;
+
+    let fill = "sessionStorage.clear();
+        for (let size = 1 << 23; size > 8; size >>= 1) {
+          try { sessionStorage.setItem(size, 'x'.repeat(size)) } catch {}
+        }";
+    page.run(fill, vec![]).await;
+    assert!(asks_before_leaving(page).await);
+    page.run("sessionStorage.clear()", vec![]).await;
 }

@@ -163,6 +163,7 @@ pub(crate) const TESTS: &[Test] = tests![
     paper_terms::a_phone_explains_the_symbols,
     branches::the_past_can_be_branched [Mission, Firefox, WebKit],
     branches::two_branches_are_compared,
+    branches::unsaved_moves_return,
     clock::no_pause_is_silent,
     clock::a_calm_bank_rests,
     workspace::the_workspace_shows_all_logs,
