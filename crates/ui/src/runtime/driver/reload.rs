@@ -84,6 +84,8 @@ impl Driver {
             self.unload_guard = Some(listener::listen("beforeunload", move |event| {
                 if runtime.with(Driver::store_runs) == Some(false) {
                     event.prevent_default();
+                    // Chrome before 119 heeds only this.
+                    let _ = js_sys::Reflect::set(&event, &"returnValue".into(), &true.into());
                 }
             }));
         }
