@@ -2,15 +2,16 @@
 //!
 //! A vote reply carries no reason, so it is reconstructed from the voter's earlier trace events.
 //! Besides the reasons of the Raft paper, there are two. Under *leader stickiness*, a voter that
-//! has recently heard from a leader refuses everybody. A voter whose disk lost blocks *abstains*,
-//! so as not to elect a leader without them.
+//! has recently heard from a leader refuses a candidate: any with check-quorum, and otherwise one
+//! that is no voter in its log. A voter whose disk lost blocks *abstains*, so as not to elect a
+//! leader without them.
 
 use super::context::{ExplainContext, is_quorum, reported};
 use super::delivery::Checked;
 use super::past::{self, PastState};
 use super::reply::raft_message;
 use super::tracked_message::hears_leader;
-use raftbank_bank::base::{Endpoint, Rule, ServerId, Set, Term};
+use raftbank_bank::base::{Change, Endpoint, Rule, ServerId, Set, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::{Message, Position, RequestVote};
 use raftbank_sim::trace::{Event, EventId, EventKind};
@@ -73,19 +74,28 @@ pub(crate) fn find(
         .or((abstained == Some(true)).then_some(Denial::Abstains));
 
     // A voter checks leader stickiness before those (dissertation §4.2.3). It is ruled out if the
-    // voter entered the request's term, if the leader itself asked for this election (`transfer`),
-    // or if check-quorum, which includes stickiness, is switched off.
+    // voter entered the request's term, or if the leader itself asked for this election (`transfer`).
     let entered_term = context
         .caused_by(arrival)
         .any(|event| matches!(event.kind, EventKind::Server(_, Fact::EnteredTerm(_))));
-    if entered_term || request.transfer || !context.is_on(Rule::CheckQuorum) {
+    if entered_term || request.transfer {
+        return ordinary;
+    }
+    // Without check-quorum it only meets a candidate that is no voter. `None` means "cannot tell".
+    let is_non_voter = if context.world.config().rules.has(Change::IgnoreNonVoters) {
+        past::members(context, voter, arrival.id).map(|members| !members.is_voter(candidate))
+    } else {
+        Some(false)
+    };
+    if !context.is_on(Rule::CheckQuorum) && is_non_voter != Some(true) {
         return ordinary;
     }
     let Some((leader, since)) = past.leader else { return ordinary };
 
     // Stickiness is the reason if nothing else can be. Otherwise it takes evidence of contact
     // within the minimum election timeout, measured on the voter's own clock.
-    let ignored_term = !request.pre_vote && request.term > term;
+    // The term of a candidate that is no voter is also ignored for its older log.
+    let ignored_term = !request.pre_vote && request.term > term && is_non_voter == Some(false);
     let is_only_reason = ignored_term || (ordinary.is_none() && abstained.is_some());
     let local = past::clock(context, voter);
     let silence = |event: &Event| local(arrival.at).since(local(event.at));

@@ -7,7 +7,7 @@ use crate::context::ExplainContext;
 use crate::facts::ServerFact;
 use crate::words::took;
 use crate::{Answer, Claim, Question, Remedy, Stage};
-use raftbank_bank::base::{Index, Rule, Rules, ServerId, Span};
+use raftbank_bank::base::{Change, Index, Rule, Rules, ServerId, Span};
 use raftbank_bank::chain::DEFAULT_DIFFICULTY;
 use raftbank_sim::sim::{Config, World};
 use raftbank_view::ClusterView;
@@ -60,10 +60,12 @@ impl Hindrance {
                 took(average)
             ),
             Self::Outsider { server, rules } => {
-                let effect = match (rules.is_on(Rule::CheckQuorum), rules.is_on(Rule::PreVote)) {
+                let is_ignored =
+                    rules.is_on(Rule::CheckQuorum) || rules.has(Change::IgnoreNonVoters);
+                let effect = match (is_ignored, rules.is_on(Rule::PreVote)) {
                     (true, _) => " A working leader ignores it.",
                     (false, true) => "",
-                    (false, false) => " That can depose a leader, since check-quorum is off.",
+                    (false, false) => " On this run’s old engine, that can depose a leader.",
                 };
                 format!(
                     "{server} does not know that it is no longer a member, so it keeps asking for \
@@ -88,7 +90,11 @@ impl Hindrance {
                 quick.map(Remedy::lower_difficulty).into_iter().collect()
             }
             Self::Outsider { server, .. } => {
-                Remedy::add_again(world, server).into_iter().chain([Remedy::crash(server)]).collect()
+                // Only a leader can add it, so that offer comes and goes. It must not move the other.
+                [Remedy::crash(server)]
+                    .into_iter()
+                    .chain(Remedy::add_again(world, server))
+                    .collect()
             }
         }
     }
@@ -111,7 +117,7 @@ impl Hindrance {
     }
 }
 
-/// Adds the hindrances that concern an answer, before its other reasons and remedies.
+/// Adds the hindrances that concern an answer as its first reasons, with their remedies.
 pub(crate) fn amend(context: &ExplainContext<'_>, question: &Question, answer: Answer) -> Answer {
     let mut found = Hindrance::all(context.world, context.view);
     found.retain(|hindrance| hindrance.concerns(question, &answer.claim));
@@ -119,7 +125,7 @@ pub(crate) fn amend(context: &ExplainContext<'_>, question: &Question, answer: A
     let remedies = found.iter().flat_map(|found| found.remedies(context.world, context.view));
     Answer {
         reasons: reasons.chain(answer.reasons).collect(),
-        remedies: remedies.chain(answer.remedies).collect(),
+        remedies: answer.remedies.into_iter().chain(remedies).collect(),
         ..answer
     }
 }
@@ -129,7 +135,12 @@ fn slow_mining(world: &World, view: &ClusterView) -> Option<Hindrance> {
     let height = world.server(leader)?.mining()?.height();
     let config = world.config();
     let (difficulty, average) = (config.difficulty, mining_time(config, config.difficulty));
-    is_slow(config, difficulty).then_some(Hindrance::SlowMining { leader, height, difficulty, average })
+    is_slow(config, difficulty).then_some(Hindrance::SlowMining {
+        leader,
+        height,
+        difficulty,
+        average,
+    })
 }
 
 fn is_slow(config: &Config, difficulty: u8) -> bool {

@@ -162,7 +162,8 @@ fn next_election(context: &ExplainContext<'_>, voters: &[&Server]) -> (String, V
         }
     }
     let cannot_win = outdated_candidates(context, &running);
-    let pre_candidates = Vec::from_iter(in_role(Role::PreCandidate));
+    let is_voter = |server: &&Server| context.view.is_voter(server.id());
+    let pre_candidates = Vec::from_iter(in_role(Role::PreCandidate).filter(is_voter));
     if let Some(pre_candidate) = pre_candidates.first() {
         let states = pre_candidates.iter().map(|server| pre_vote_state(context, server));
         let reasons = states.chain(cannot_win).collect();
@@ -208,10 +209,7 @@ fn no_timeout_yet(context: &ExplainContext<'_>) -> Option<String> {
 }
 
 /// Returns the clause and the reasons for a cluster in which no voter reaches a majority.
-fn no_majority(
-    context: &ExplainContext<'_>,
-    running: &[&Server],
-) -> (String, Vec<Reason>) {
+fn no_majority(context: &ExplainContext<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
     let voters = context.world.nodes().map(|(id, _)| id).filter(|id| context.view.is_voter(*id));
     let mut reasons: Vec<Reason> = voters.filter_map(|voter| context.not_running(voter)).collect();
     reasons.extend(running.iter().map(|server| {

@@ -41,6 +41,8 @@ pub enum Defeat {
     Split(Vec<ServerId>),
     /// These voters have refused it.
     Refused(Vec<ServerId>),
+    /// These voters have refused it without entering its term, so it has counted too few answers.
+    Ignored(Vec<ServerId>),
 }
 
 /// The terms just before a leader's own, which had candidates and no winner.
@@ -147,13 +149,25 @@ fn defeat(
     let replies = received_replies(context.trace, candidate, term, until)?;
     let (_, candidacy) = replies.get(&candidate)?;
     let members = past::members(context, candidate, candidacy.id)?;
-    let mut campaign = context.trace.after(candidacy.id).take_while(|event| event.id < until);
-    if !campaign.any(|event| requests_votes(event, candidate, term)) {
+    let campaign = || context.trace.after(candidacy.id).take_while(|event| event.id < until);
+    if !campaign().any(|event| requests_votes(event, candidate, term)) {
         return Some(Defeat::Unsaved);
     }
     let answered = Tally::of(&members, |voter| replies.contains_key(&voter));
     if !answered.is_quorum() {
-        return Some(Defeat::Unanswered(answered));
+        // A candidate discards a reply from an older term, although that is an answer too.
+        let ignoring = Set::from_iter(campaign().filter_map(|event| match arrived(event)? {
+            (voter, to, Message::RequestVoteReply(reply)) if to == candidate => {
+                (!reply.pre_vote && !reply.granted && reply.term < term).then_some(voter)
+            }
+            _ => None,
+        }));
+        let all = Tally::of(&members, |id| replies.contains_key(&id) || ignoring.contains(&id));
+        return Some(if all.is_quorum() {
+            Defeat::Ignored(Vec::from_iter(all.counted.difference(&answered.counted).copied()))
+        } else {
+            Defeat::Unanswered(answered)
+        });
     }
 
     // The votes are split if a voter that refused it had voted for a rival, and nobody has won.

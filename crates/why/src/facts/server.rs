@@ -5,8 +5,8 @@
 
 use crate::words::{ago, leader_of, timestamp, timestamp_after, took};
 use crate::{Hindrance, Reason};
-use raftbank_bank::disk::order::Seat;
 use raftbank_bank::base::{Membership, ServerId, Span, Term, Time};
+use raftbank_bank::disk::order::Seat;
 use raftbank_sim::action::Action;
 use raftbank_sim::sim::Down;
 use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
@@ -14,11 +14,21 @@ use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 #[derive(Debug)]
 pub(crate) enum ServerFact<'a> {
     /// A server has been down since the event `ended`, which may be a failure to start.
-    Down { server: ServerId, down: &'a Down, ended: Option<&'a Event> },
+    Down {
+        server: ServerId,
+        down: &'a Down,
+        ended: Option<&'a Event>,
+    },
     /// A server went down or failed to start in this event, because of `culprit`.
-    WentDown { ended: &'a Event, culprit: CrashCause<'a> },
+    WentDown {
+        ended: &'a Event,
+        culprit: CrashCause<'a>,
+    },
     /// A server has been paused since this time and event.
-    Paused { server: ServerId, since: Option<(Time, Option<EventId>)> },
+    Paused {
+        server: ServerId,
+        since: Option<(Time, Option<EventId>)>,
+    },
     /// A server regards `leader` as the leader of its term.
     Follows {
         server: ServerId,
@@ -29,13 +39,30 @@ pub(crate) enum ServerFact<'a> {
     },
     /// The latest append or snapshot that a server received from a leader, and the time left until
     /// its election timeout.
-    LastHeard { server: ServerId, leader: ServerId, heard: &'a Event, timeout_in: Option<Span> },
+    LastHeard {
+        server: ServerId,
+        leader: ServerId,
+        heard: &'a Event,
+        timeout_in: Option<Span>,
+    },
     /// The leader that a server followed last.
-    Followed { server: ServerId, leader: ServerId, term: Term, began: &'a Event },
+    Followed {
+        server: ServerId,
+        leader: ServerId,
+        term: Term,
+        began: &'a Event,
+    },
     /// A server does not lead this term any more.
-    NoLongerLeads { leader: ServerId, term: Term },
+    NoLongerLeads {
+        leader: ServerId,
+        term: Term,
+    },
     /// A server has been in its current term since `event`, which resulted from `cause`.
-    InTermSince { server: ServerId, event: &'a Event, cause: Option<&'a Event> },
+    InTermSince {
+        server: ServerId,
+        event: &'a Event,
+        cause: Option<&'a Event>,
+    },
     /// A committed membership change removed a server. The change's block was mined in `mined`.
     Removed {
         server: ServerId,
@@ -105,12 +132,14 @@ impl ServerFact<'_> {
                 .at(since.and_then(|(_, event)| event))
             }
             Self::Follows { server, seat, leader, term, contact } => {
+                // A lost membership is no consequence of the contact with a leader.
+                let it = if seat == Seat::Outsider { ". It" } else { ": it" };
                 let noun = follower_noun(seat);
                 let leader = leader_of(leader, term);
                 Reason::new(match contact {
-                    Contact::Hears(_) => format!("{server} is {noun}: it hears from {leader}."),
+                    Contact::Hears(_) => format!("{server} is {noun}{it} hears from {leader}."),
                     Contact::Silent(heard) => format!(
-                        "{server} is {noun}: it has had no message from {leader}, for {}.",
+                        "{server} is {noun}{it} has had no message from {leader}, for {}.",
                         took(now.since(heard.at))
                     ),
                     Contact::Unknown => format!(

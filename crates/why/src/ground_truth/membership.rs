@@ -29,6 +29,8 @@ const KINDS: &[&str] = &[
     "said: first timeout",
     "said: recovered",
     "outsider campaigns",
+    "slow mining",
+    "unanswered leader",
 ];
 
 /// The number of simulation turns that a run lasts after its first election.
@@ -50,7 +52,12 @@ fn check_changes(seed: u64) -> Report {
     let rules =
         if seed.is_multiple_of(2) { Rules::ALL_ON.without_extensions() } else { Rules::ALL_ON };
     let servers = rng.random_range(3..=4);
-    let config = Config { servers, spares: 1, difficulty: 0, rules, ..Config::default() };
+    let mut config = Config { servers, spares: 1, difficulty: 0, rules, ..Config::default() };
+    // In a few, each step of a change takes long to mine.
+    if seed.is_multiple_of(7) {
+        config.difficulty = 6;
+        config.attempts_per_second = 100;
+    }
     let mut run = RecordedRun::new(config, seed);
     run.wait(Span::secs(1));
 

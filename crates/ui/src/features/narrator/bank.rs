@@ -158,6 +158,7 @@ impl Why {
             reason,
             cures: cures.iter().flatten().map(|cure| remedy::button(world, cure)).collect(),
             question: hindrance
+                .filter(|_| is_all_well)
                 .map_or(headline.question(), |found| Question::Server(found.server())),
         }
     }

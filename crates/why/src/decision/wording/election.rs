@@ -8,9 +8,6 @@ use raftbank_bank::base::{Index, Rule, ServerId, Term};
 use raftbank_raft::{Position, RequestVote, Role};
 use raftbank_text::{capitalize, list};
 
-const KEEPS_LEADER: &str =
-    "With check-quorum, a server that has a working leader backs no candidate.";
-
 impl Speaker<'_> {
     pub(super) fn campaign(&self, term: Term, is_pre_vote: bool, cause: &Campaign) -> Wording {
         let (id, asks) = (self.server(), self.verb("ask", "asked"));
@@ -119,16 +116,14 @@ impl Speaker<'_> {
                 self.newer_log(statement, candidate, request.last_log, *own).in_paper("5.4.1")
             }
             Checked::HearsLeader(leader) => {
-                let (it_has, its) = (self.it_has(), self.its());
-                let reason =
-                    format!("{it_has} just heard from {its} leader, {leader}. {KEEPS_LEADER}");
-                return say(reason).at_server(*leader).in_dissertation("4.2.3");
+                let heard =
+                    format!("{} just heard from {} leader, {leader}.", self.it_has(), self.its());
+                return self.keeps_leader(statement, &heard, candidate).at_server(*leader);
             }
             Checked::Leads => {
-                let leads = self.then("leads", "led");
-                let reason =
-                    format!("It still {leads}, and a majority answered it. {KEEPS_LEADER}");
-                return say(reason).in_dissertation("4.2.3");
+                let leads =
+                    format!("It still {}, and a majority answered it.", self.then("leads", "led"));
+                return self.keeps_leader(statement, &leads, candidate).at_server(candidate);
             }
             Checked::Abstains => {
                 return say(format!(
@@ -140,6 +135,19 @@ impl Speaker<'_> {
             _ => say(self.unchecked(checked)).in_paper("5.2"),
         };
         wording.in_code("on_request_vote")
+    }
+
+    /// Words a refusal for the sake of a working leader, which `contact` shows.
+    fn keeps_leader(&self, statement: String, contact: &str, candidate: ServerId) -> Wording {
+        if self.is_on(Rule::CheckQuorum) {
+            let rule = "With check-quorum, a server that has a working leader backs no candidate.";
+            return Wording::new(statement, format!("{contact} {rule}")).in_dissertation("4.2.3");
+        }
+        let rule = format!(
+            "{} not count {candidate} as a voter, and only a voter may depose a working leader.",
+            self.then(self.number("It does", "They do"), self.number("It did", "They did"))
+        );
+        Wording::new(statement, format!("{contact} {rule}")).in_paper("6")
     }
 
     /// Words the comparison of logs that a candidate has passed, as a clause.
@@ -276,6 +284,7 @@ impl Defeat {
                 format!("{who} answered it, and it takes {} to win", needed(answered))
             }
             Self::Split(rivals) => format!("{} split the votes", list(rivals)),
+            Self::Ignored(voters) => format!("{} refused it, and ignored that term", list(voters)),
             Self::Refused(voters) => format!("{} refused it", list(voters)),
         }
     }
@@ -313,7 +322,9 @@ impl LostTerms {
             Some(Defeat::Unsaved) => {
                 format!("{candidate} timed out before it had saved its own vote")
             }
-            Some(Defeat::Refused(_)) => format!("{candidate} got too few votes"),
+            Some(Defeat::Refused(_) | Defeat::Ignored(_)) => {
+                format!("{candidate} got too few votes")
+            }
             Some(split) => split.clause(*candidate),
             None => return self.summary(),
         };

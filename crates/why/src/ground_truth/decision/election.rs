@@ -44,6 +44,17 @@ impl Truth<'_> {
                 let mut voters = answered.members.all().filter(|id| answered.members.is_voter(*id));
                 ("lost: unanswered", voters.all(is_same) && state.lacks_majority(has_answered))
             }
+            Defeat::Ignored(voters) => {
+                let has_ignored = |voter: &ServerId| {
+                    let mut arrivals = self.recording.back_from(self.event).filter_map(arrived);
+                    !state.votes.contains_key(voter)
+                        && arrivals.any(|arrival| {
+                            matches!(arrival, (from, to, Message::RequestVoteReply(reply))
+                            if (from, to) == (*voter, id) && !reply.granted && reply.term < term)
+                        })
+                };
+                ("lost: ignored", !voters.is_empty() && voters.iter().all(has_ignored))
+            }
             Defeat::Unsaved => ("lost: unsaved", state.votes.is_empty()),
             Defeat::Split(rivals) => {
                 let has_run = |rival: &ServerId| {
@@ -86,6 +97,10 @@ impl Truth<'_> {
         let mut states = self
             .states_at_request((id, candidate), |asked| *asked == Message::RequestVote(*request));
         let compares_logs = self.rules.is_on(Rule::ElectionRestriction);
+        let keeps_leader = |state: &State| {
+            let is_voter = state.members.as_ref().is_some_and(|all| all.is_voter(candidate));
+            self.rules.is_on(Rule::CheckQuorum) || !is_voter
+        };
         let (kind, is_true) = match checked {
             Checked::Accepted => (
                 "vote: granted",
@@ -112,10 +127,12 @@ impl Truth<'_> {
             ),
             Checked::HearsLeader(leader) => (
                 "vote: hears leader",
-                self.rules.is_on(Rule::CheckQuorum)
-                    && states.any(|state| state.leader == Some(*leader)),
+                states.any(|state| state.leader == Some(*leader) && keeps_leader(state)),
             ),
-            Checked::Leads => ("vote: leads", states.any(|state| state.role == Some(Role::Leader))),
+            Checked::Leads => (
+                "vote: leads",
+                states.any(|state| state.role == Some(Role::Leader) && keeps_leader(state)),
+            ),
             Checked::Abstains => ("vote: abstains", states.any(|state| state.abstains)),
             Checked::Lying => ("vote: lying", self.recording.liars.contains(&id)),
             _ => ("vote: unknown", true),

@@ -140,9 +140,16 @@ impl CheckList<'_> {
         self.request_term();
 
         // A server that hears a leader refuses to vote, unless that leader asked for the election.
+        // Without check-quorum, it refuses only a candidate that is no voter.
+        let keeps_leader = matches!(checked, Checked::Leads | Checked::HearsLeader(_));
         if self.rules.is_on(Rule::CheckQuorum) && !request.transfer {
             let question = "Am I without a working leader? (Not in Figure 2: dissertation §4.2.3.)";
-            self.test(question, matches!(checked, Checked::Leads | Checked::HearsLeader(_)));
+            self.test(question, keeps_leader);
+        } else if keeps_leader {
+            let question = format!(
+                "Is {from} a voter, or am I without a working leader? (Not in Figure 2: §6.)"
+            );
+            self.test(question, true);
         }
 
         // A server has one vote in each term (§5.2). A pre-vote does not spend it.

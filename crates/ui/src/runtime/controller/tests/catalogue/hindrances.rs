@@ -63,7 +63,7 @@ fn a_removed_server_that_does_not_know_it_is_added_again_or_crashed() {
         tab.wait(1);
         tab
     };
-    assert_cures(hindered, "does not know that it is no longer a member", &["Add S", "Crash S"]);
+    assert_cures(hindered, "does not know that it is no longer a member", &["Crash S", "Add S"]);
 }
 
 #[test]

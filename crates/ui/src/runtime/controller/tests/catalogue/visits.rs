@@ -106,7 +106,7 @@ pub(super) const RARE_RUNS: &[&str] = &[
     "cluster leader=S1 block=1 attempts=10000; Bob: transfer Carol 1 via S1; run 30ms; Alice: transfer Bob 1 via S1; run 30ms",
     "cluster servers=3 leader=S1; run until quiet; crash S2; members S1-S2; run 2s",
     "cluster servers=3 leader=S1 off=exactly-once difficulty=2 block=1; cut S1 -> Alice; Alice: transfer Bob 10 via S1; run 1s; heal; run 2s; load 100/s; run 14s; load off; run 1s",
-    "cluster servers=3 leader=S1; run until quiet; crash S3; members S1-S2; run 1s; restart S3; run 1s",
+    "cluster servers=3 leader=S1 off=pre-vote,check-quorum; run until quiet; crash S3; members S1-S2; run 1s; restart S3; run 2s",
     "cluster servers=3 leader=S1 off=pre-vote,check-quorum revision=8; run until quiet; crash S3; members S1-S2; run 1s; restart S3; run 1s",
     "cluster leader=S1 attempts=1000; run 10ms",
     "cluster leader=S1; chaos hostile; run 1s",
