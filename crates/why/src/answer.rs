@@ -296,7 +296,14 @@ impl Reason {
 
     pub(super) fn new(text: impl Into<String>) -> Self {
         let text = text.into();
-        Self { text, moments: Vec::new(), because: Vec::new(), template: None, extension: None, is_hindrance: false }
+        Self {
+            text,
+            moments: Vec::new(),
+            because: Vec::new(),
+            template: None,
+            extension: None,
+            is_hindrance: false,
+        }
     }
 
     pub(super) fn naming_hindrance(self) -> Self {

@@ -42,7 +42,11 @@ fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a 
 
 /// Amends the answer about a server that is up, if it was removed. Its remedies go, because they
 /// would restore a majority of a membership that has ended.
-pub(crate) fn explain(context: &ExplainContext<'_>, status: &ServerStatus, answer: Answer) -> Answer {
+pub(crate) fn explain(
+    context: &ExplainContext<'_>,
+    status: &ServerStatus,
+    answer: Answer,
+) -> Answer {
     let Some(removal) = removal(context, status.id) else { return answer };
     // A server that only waits has nothing else to explain.
     let waits = status.seat_change == Some(SeatChange::Removed(Awareness::Waiting));

@@ -352,7 +352,10 @@ fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: S
     };
     let text = format!("{} leads term {}.", leader.id(), leader.raft().term());
     let never = leader.raft().progress(id).is_none().then(|| {
-        Reason::new(format!("{} does not count {id} as a member, and sends it nothing.", leader.id()))
+        Reason::new(format!(
+            "{} does not count {id} as a member, and sends it nothing.",
+            leader.id()
+        ))
     });
     let apart = context.unreachable(id, leader.id());
     let is_apart = apart.is_some();

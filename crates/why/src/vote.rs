@@ -53,7 +53,8 @@ pub(crate) fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: S
         let headline = format!("Every candidate votes for itself, and so does {voter}.");
         let has_no_vote =
             context.server(voter).is_some_and(|server| !server.raft().membership().is_voter(voter));
-        let caveat = format!("{voter} is no voter in its own log, so it does not count its own vote.");
+        let caveat =
+            format!("{voter} is no voter in its own log, so it does not count its own vote.");
         return Answer::nothing(headline).because(has_no_vote.then(|| Reason::new(caveat)));
     }
     let no_vote = Claim::NoVote { voter, candidate };

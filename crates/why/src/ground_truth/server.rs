@@ -5,10 +5,10 @@
 
 use super::recording::{action, arrived, is_majority, reported};
 use super::{CheckResult, GroundTruth};
-use crate::facts::{Contact, CrashCause, DiskFact, ServerFact};
 use crate::Hindrance;
-use raftbank_bank::disk::order::Seat;
+use crate::facts::{Contact, CrashCause, DiskFact, ServerFact};
 use raftbank_bank::base::{Endpoint, Rule, ServerId, Span, Term};
+use raftbank_bank::disk::order::Seat;
 use raftbank_bank::server::Fact;
 use raftbank_raft::{Message, Position, RequestVote};
 use raftbank_sim::sim::{Action, Down};
@@ -113,7 +113,10 @@ impl GroundTruth<'_> {
         match hindrance {
             Hindrance::UnansweredLeader { leader } => {
                 let passes = |from, to| {
-                    self.world.channel().passes(Endpoint::Server(from), Endpoint::Server(to)).is_ok()
+                    self.world
+                        .channel()
+                        .passes(Endpoint::Server(from), Endpoint::Server(to))
+                        .is_ok()
                 };
                 let hears = |id| {
                     let voter = self.recording.now(id);

@@ -181,7 +181,10 @@ impl ServerStatus {
             (activity @ Activity::Leader { .. }, Some(successor)) => {
                 *activity = Activity::Transferring { successor };
             }
-            (Activity::Leaderless { may_campaign } | Activity::Follower { may_campaign, .. }, _) => {
+            (
+                Activity::Leaderless { may_campaign } | Activity::Follower { may_campaign, .. },
+                _,
+            ) => {
                 *may_campaign = raft.election_timer().is_some();
             }
             _ => {}

@@ -33,7 +33,11 @@ impl ServerStatus {
         // A follower that is no member gets nothing from its leader, whatever it believes.
         let is_active = self.activity.is_leader()
             || matches!(self.activity, Activity::Candidate { .. } | Activity::PreCandidate { .. });
-        if self.seat == Seat::Outsider && !is_active { change } else { format!("{change} {activity}") }
+        if self.seat == Seat::Outsider && !is_active {
+            change
+        } else {
+            format!("{change} {activity}")
+        }
     }
 
     /// Names the server's outage or impairment in a word or two, if it has one.
@@ -115,7 +119,9 @@ impl Activity {
                 "{id} wants to lead{}. It first checks whether it could win (a pre-vote).",
                 because(*cause)
             ),
-            Self::Follower { leader, link, may_campaign } => follower(id, seat, *leader, *link, *may_campaign),
+            Self::Follower { leader, link, may_campaign } => {
+                follower(id, seat, *leader, *link, *may_campaign)
+            }
             Self::UnawareOfLeader { leader, is_cut } => {
                 let problem =
                     if *is_cut { "has a cut link to it" } else { "has not heard from it yet" };
@@ -155,9 +161,13 @@ impl SeatChange {
                 format!("An uncommitted change makes {id} {noun}, but its own log does not say so.")
             }
             Self::Leaving(to) => {
-                let change = if to == Seat::Learner { "becoming a learner" } else { "being removed" };
-                let meanwhile =
-                    if seat == Seat::Voter { " Until then, its vote may be needed, and it can lead." } else { "" };
+                let change =
+                    if to == Seat::Learner { "becoming a learner" } else { "being removed" };
+                let meanwhile = if seat == Seat::Voter {
+                    " Until then, its vote may be needed, and it can lead."
+                } else {
+                    ""
+                };
                 format!("{id} is {change}, but that is not committed yet.{meanwhile}")
             }
             Self::Removed(Awareness::Unaware) => format!("{removed}, and does not know it."),
@@ -170,7 +180,9 @@ impl SeatChange {
             Self::Removed(Awareness::Waiting) => {
                 format!("{removed}: it has no vote, and waits to be added again.")
             }
-            Self::Unconfirmed => format!("{id} is not a member of the cluster, and does not know it."),
+            Self::Unconfirmed => {
+                format!("{id} is not a member of the cluster, and does not know it.")
+            }
         }
     }
 }
@@ -310,7 +322,13 @@ fn because(cause: Option<ElectionCause>) -> String {
     }
 }
 
-fn follower(id: ServerId, seat: Seat, leader: ServerId, link: LeaderLink, may_campaign: bool) -> String {
+fn follower(
+    id: ServerId,
+    seat: Seat,
+    leader: ServerId,
+    link: LeaderLink,
+    may_campaign: bool,
+) -> String {
     // A learner has no election timeout, so it never gives up on a silent leader.
     let notices = if may_campaign { " It will notice when it times out." } else { "" };
     match link {
