@@ -39,7 +39,8 @@ pub(crate) fn paste_area(link: &Scope<LogViewer>) -> Html {
 
 pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
     let link = context.link();
-    let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::OpenExample));
+    let example =
+        link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::OpenExample));
     let choose = link.callback(|_| Message::Pick { adds: false });
     let snippet = page.snippet.is_none().then(Snippet::default);
     let print = link.callback(move |_| Message::Snippet(snippet));
