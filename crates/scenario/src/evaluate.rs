@@ -7,7 +7,7 @@ use super::Past;
 use super::condition::ServerBalance;
 use super::condition::{Condition, Fate, ServerState};
 use raftbank_bank::bank::Verdict;
-use raftbank_bank::base::{ClientId, ServerId};
+use raftbank_bank::base::{Change, ClientId, ServerId};
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -240,7 +240,12 @@ impl ServerState {
 
 fn latest_term_has_leader(world: &World) -> bool {
     let view = world.view();
-    view.leader().is_some_and(|leader| leader.term == view.latest_term())
+    let latest_term = if world.config().rules.predates(Change::IgnoreNonVoters) {
+        view.up().filter_map(|server| server.term).max()
+    } else {
+        view.latest_term()
+    };
+    view.leader().is_some_and(|leader| leader.term >= latest_term)
 }
 
 fn all_agree(world: &World) -> bool {

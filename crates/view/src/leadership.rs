@@ -81,9 +81,11 @@ impl ClusterView {
         Some(leader)
     }
 
-    /// Returns the highest term of any server that is up.
+    /// Returns the highest term of any server that is up, unless that is known to be no member. A
+    /// removed server's term may rise for ever, and the others ignore it.
     pub fn latest_term(&self) -> Option<Term> {
-        self.up().filter_map(|server| server.term).max()
+        let counts = |id| self.committed_members.is_none() || self.is_member(id);
+        self.up().filter(|server| counts(server.id)).filter_map(|server| server.term).max()
     }
 
     /// Returns the known fault of one direction of a link.
