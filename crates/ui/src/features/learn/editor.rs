@@ -9,7 +9,7 @@ use raftbank_scenario::{Scenario, ScenarioError};
 pub(crate) const TEMPLATE: &str = "\
 # A payment is made once, even if its leader crashes.
 title \"A crash during a payment\"
-cluster servers=3 leader=S1 Alice=10 Bob=0 off=pre-vote,check-quorum revision=8
+cluster servers=3 leader=S1 Alice=10 Bob=0 off=pre-vote,check-quorum revision=9
 step \"Alice pays, and the leader crashes.\"
 predict \"Is Bob paid twice?\"
 answer \"No\" if Bob 4 intended
