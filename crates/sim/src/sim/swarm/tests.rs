@@ -76,7 +76,12 @@ fn the_swarm_finds_the_faults_of_revision_8_with_the_first_banks_rules() {
     let today = Options { rules: Rules::ALL_ON.without_extensions(), ..PLAIN };
     let mut options = today;
     options.rules.revision = Revision(8);
-    for (seed, fault) in [(7_000_188, "committed a different block"), (7_000_231, "Promptness")] {
+    for (seed, fault) in [
+        (7_000_136, "Promptness"),
+        (7_000_188, "committed a different block"),
+        // The repair misses a forgery.
+        (7_000_557, "not reached within"),
+    ] {
         let failure = run_with(seed, &options).expect_err(fault);
         assert!(failure.wrong.to_string().contains(fault), "{}", failure.wrong);
         assert_eq!(run_with(seed, &today).err().map(|failure| failure.wrong), None, "{fault}");

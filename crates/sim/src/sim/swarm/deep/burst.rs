@@ -7,7 +7,7 @@ use super::pick;
 use crate::sim::{Action, World};
 use crate::trace::{EventId, EventKind};
 use raftbank_bank::base::random::{CERTAIN, Ppm, happens, span_between};
-use raftbank_bank::base::{Endpoint, Map, ServerId, Span, reached_by_quorum};
+use raftbank_bank::base::{Endpoint, Map, Rule, ServerId, Span, reached_by_quorum};
 use raftbank_bank::channel::Groups;
 use raftbank_bank::disk::order::Seat;
 use raftbank_bank::server::Server;
@@ -189,7 +189,11 @@ impl Swarm {
             }
             Fault::HoldMessages => self.hold_messages(server),
             Fault::DiskSpeed => self.draw_disk_speed(server),
-            Fault::Damage if self.is_forgery_due(CERTAIN / 8) => {
+            // With signatures, a forged block is as unreadable as any other damage.
+            Fault::Damage
+                if !self.plan.config.rules.is_on(Rule::Signatures)
+                    && self.is_forgery_due(CERTAIN / 8) =>
+            {
                 self.crash_and_forge(server);
                 self.act(Action::Restart { server });
             }
