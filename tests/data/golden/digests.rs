@@ -12,7 +12,7 @@ use raftbank_sim::sim::Replay;
 
 /// Swarm seeds, each with the digest of all events of its run.
 pub(super) const DIGESTS: [(u64, &str); 4] = [
-    (1, "38d50bde14bb6fb6d040609e62fbcd6ad05f7df13db3ad6f095208998cc92f8d"),
+    (1, "d8c1eceec32fcd3cde455d2c18c75bbf1e02ecbc3fa821725bfaa7a903d03421"),
     (6, "0a4a00b35cf5c0a63484cd7bcdf02339cdd4eafecdf844f68fe59341d3cba2ec"),
     (10, "96bf8a73f660f83ff1e76e761bbe0165ab1086ab77e4accfa9994d1ba8351b03"),
     (37, "4ff1f0e18908c3b3d5ed53188e8ffcbd84876b88f890075cc07874afcf2957ed"),

@@ -103,7 +103,9 @@ fn assert_same_output(output: &str, release: &str, file: &str) {
     let released = read(&format!("{release}/{file}"));
     let name = file.trim_start_matches("expected/");
     if name.ends_with(".text.txt") {
-        assert_eq!(output, released, "{file}");
+        // A scenario that names no revision is played on today's.
+        let today = format!(" revision={}", Revision::CURRENT);
+        assert_eq!(output.replace(&today, " revision=8"), released, "{file}");
     } else if name.ends_with(".txt") {
         let balances = |text: &str| {
             text.lines()
@@ -129,6 +131,12 @@ fn assert_same_output(output: &str, release: &str, file: &str) {
                         row.get(column).is_none_or(|note| note.contains("each counts alone")),
                         "{row:?}"
                     );
+                    continue;
+                }
+                // The release's own revision has become an older one.
+                if column == "older engine" {
+                    let older = row[column].split(" | ").filter(|one| !one.ends_with("revision 8"));
+                    assert_eq!(older.collect::<Vec<_>>().join(" | "), *cell, "{file}: {row:?}");
                     continue;
                 }
                 // From 0.9.0 on, a note counts the lessons of the course, which may change.

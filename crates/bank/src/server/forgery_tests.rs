@@ -13,7 +13,7 @@ use raftbank_raft::{AppendEntries, InstallSnapshot, Message, Position, RequestVo
 /// The position of the block that is forged.
 const SECOND: Position = Position { term: Term(1), index: Index(2) };
 
-/// Returns a follower that has stored `count` empty blocks of term 1, and committed the first.
+/// Returns a follower that has stored `count` empty blocks of term 1.
 fn follower(revision: Revision, count: usize) -> TestServer {
     let mut rules = Rules::ALL_ON;
     rules.revision = revision;
@@ -73,22 +73,22 @@ fn vote_request(term: Term) -> Message<Block> {
 
 #[test]
 fn a_snapshot_with_a_matching_term_commits_no_forged_block() {
-    for (revision, commit) in [(Revision(8), 2), (Revision::CURRENT, 1)] {
+    for (revision, commits) in [(Revision(8), true), (Revision::CURRENT, false)] {
         let mut follower = follower(revision, 2);
         forge(&mut follower, Term(1));
         follower.receive(2, first_chunk(&follower));
         follower.receive(2, heartbeat());
-        assert_eq!(follower.server.raft().commit(), Index(commit), "revision {revision}");
+        assert_eq!(follower.server.raft().commit() == SECOND.index, commits, "revision {revision}");
     }
 }
 
 #[test]
 fn a_forged_chain_that_looks_shortened_is_not_committed() {
-    for (revision, commit) in [(Revision(8), 2), (Revision::CURRENT, 1)] {
+    for (revision, commits) in [(Revision(8), true), (Revision::CURRENT, false)] {
         let mut follower = follower(revision, 3);
         forge(&mut follower, Term(1));
         follower.receive(2, heartbeat());
-        assert_eq!(follower.server.raft().commit(), Index(commit), "revision {revision}");
+        assert_eq!(follower.server.raft().commit() == SECOND.index, commits, "revision {revision}");
     }
 }
 

@@ -133,13 +133,13 @@ impl ServerFact<'_> {
             }
             Self::Follows { server, seat, leader, term, contact } => {
                 // A lost membership is no consequence of the contact with a leader.
-                let it = if seat == Seat::Outsider { ". It" } else { ": it" };
+                let link = if seat == Seat::Outsider { ". It" } else { ": it" };
                 let noun = follower_noun(seat);
                 let leader = leader_of(leader, term);
                 Reason::new(match contact {
-                    Contact::Hears(_) => format!("{server} is {noun}{it} hears from {leader}."),
+                    Contact::Hears(_) => format!("{server} is {noun}{link} hears from {leader}."),
                     Contact::Silent(heard) => format!(
-                        "{server} is {noun}{it} has had no message from {leader}, for {}.",
+                        "{server} is {noun}{link} has had no message from {leader}, for {}.",
                         took(now.since(heard.at))
                     ),
                     Contact::Unknown => format!(

@@ -312,8 +312,8 @@ pub(super) const BUGS: &[Bug] = &[
         name: "learner-reads-without-asking",
         mode: Mode::Plain,
         file: "bank/src/server/requests.rs",
-        old: "if self.raft.read(read).is_err() {",
-        new: "if BUG && !self.raft.membership().is_voter(self.id) { self.answer_reads(&[read]); } else OLD",
+        old: "self.raft.read(read).expect(",
+        new: "if BUG && !self.raft.membership().is_voter(self.id) { return self.answer_reads(&[read]); } OLD",
     },
     Bug {
         name: "damaged-server-answers-reads",
