@@ -21,7 +21,7 @@ function textFaults() {
         if (box.right <= box.left || box.bottom <= box.top || style.position === "fixed") break;
       }
       if (box.right <= box.left || box.bottom <= box.top) continue;
-      const sheet = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2)?.closest(".open-card, .footer, .statement th");
+      const sheet = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2)?.closest(".open-card, .footer, .attacks.is-brief, .statement th");
       if (sheet && !sheet.contains(parent)) continue;
       if (parseFloat(getComputedStyle(parent).fontSize) < 12) found.push(`small: ${node.data}`);
       for (const [other, text] of texts) {

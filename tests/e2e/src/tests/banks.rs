@@ -163,7 +163,6 @@ pub(crate) async fn leaving_compare_cancels_a_rule_switch(page: &Page) {
     page.run(switch_and_leave, vec![]).await;
     // A replay of the same length, which would have ended after the cancelled one.
     page.drop_file(read("610e3e1/faults.run.json")).await;
-    page.sidebar().button("Close").click().await;
     page.sidebar().button("Leave").click().await;
     assert_eq!(listed(page, "balances.Alice").await, json!([70]));
     assert_eq!(page.state().await["safety"]["rules_off"], json!(["pre-vote", "check-quorum"]));
