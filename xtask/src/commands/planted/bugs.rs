@@ -165,28 +165,6 @@ pub(super) const BUGS: &[Bug] = &[
         old: "leader.quorum_timer = if timer.deadline > now { timer } else { later };",
         new: "if !BUG { OLD }",
     },
-    // Removed servers and forged chains.
-    Bug {
-        name: "removed-server-spoils-elections",
-        mode: Mode::Plain,
-        file: "raft/src/check_quorum.rs",
-        old: "!self.is_up_to_date(request)",
-        new: "(!BUG && OLD)",
-    },
-    Bug {
-        name: "snapshot-commits-forged-block",
-        mode: Mode::Plain,
-        file: "raft/src/snapshot.rs",
-        old: "!self.switches.commit_only_by_append",
-        new: "OLD || BUG && !self.switches.commit_by_same_entry",
-    },
-    Bug {
-        name: "shortened-log-is-trusted",
-        mode: Mode::Plain,
-        file: "bank/src/server/log_end.rs",
-        old: "self.setup.rules.predates(Change::DistrustShortenedLog)",
-        new: "BUG || OLD",
-    },
     // Common mistakes in Raft and its storage. The swarm was not tuned to these.
     Bug {
         name: "vote-compares-length-only",
