@@ -103,6 +103,10 @@ impl ProgressChecks {
             match &event.kind {
                 EventKind::Tampered(_) => is_tampered = true,
                 EventKind::Acted(action) => self.observe_action(world, action),
+                // A leader may pass on a liar's change of members. It cannot check that block's
+                // certificate if its snapshot covers the change before it, but its followers can.
+                EventKind::Server(_, Fact::BlockRefused { from, height, .. })
+                    if maker_of(world, *from, *height).is_some_and(|maker| !is_trusted(maker)) => {}
                 EventKind::Server(
                     id,
                     Fact::BlockRefused { from, why, .. } | Fact::SnapshotRefused { from, why, .. },
@@ -249,6 +253,11 @@ impl ProgressChecks {
             self.first.get_or_insert_with(|| (breach, describe()));
         }
     }
+}
+
+/// Returns the leader that signed a block in a running server's log.
+fn maker_of(world: &World, server: ServerId, height: Index) -> Option<ServerId> {
+    Some(world.server(server)?.block_at(height)?.proof()?.leader)
 }
 
 impl Disruption {

@@ -89,6 +89,15 @@ fn the_swarm_finds_the_faults_of_revision_8_with_the_first_banks_rules() {
 }
 
 #[test]
+fn a_leader_is_not_blamed_for_a_block_that_a_liar_made() {
+    let options = Options { rules: SIGNED.rules.without_extensions(), ..PLAIN };
+    let mut swarm = Swarm::for_seed(460, &options);
+    assert_eq!(swarm.run(&options).err().map(|failure| failure.wrong), None);
+    let mut events = swarm.driver.simulation.trace().iter();
+    assert!(events.any(|event| event.to_string().contains("S2 refused block 43 from S1")));
+}
+
+#[test]
 fn lies_before_a_reload_excuse_conflicts_after_it() {
     let mut swarm = Swarm::for_seed(42, &SIGNED);
     assert_eq!(swarm.run(&SIGNED).err().map(|failure| failure.wrong), None);
