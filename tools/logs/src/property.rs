@@ -1,5 +1,6 @@
 //! The safety invariants that the log reader checks, and the types that report the results.
 
+use crate::checker::Bug;
 use serde::{Deserialize, Serialize};
 
 /// A safety invariant. The first five are the Raft paper's safety properties (figure 3), as far as
@@ -114,6 +115,8 @@ pub struct Finding {
     pub at_us: u64,
     /// The lines that prove the violation, in order, including `line`.
     pub proof: Vec<u32>,
+    /// The cause that `text` names, which decides the advice.
+    pub(crate) cause: Option<Bug>,
 }
 
 /// The result of checking one invariant.

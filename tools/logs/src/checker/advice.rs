@@ -1,68 +1,38 @@
 //! Advice on a violation: the rule of Raft that the implementation most likely breaks.
 
 use crate::{Finding, Log, Property};
+use serde::{Deserialize, Serialize};
 
-const PERSIST_VOTE: &str = "Persist votedFor and currentTerm before replying to a vote request, \
-    and read them back at the start (Raft paper, figure 2).";
+/// The mistake behind a violation, as far as the log shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Bug {
+    /// A server voted again in a term after a restart.
+    ForgotVote,
+    VotedTwice,
+    /// A server sent entries in a term that it did not lead.
+    DidNotStepDown,
+    LedWithoutMajority,
+    /// A restart lost an entry.
+    ForgotEntry,
+    DroppedAcknowledgedEntry,
+    /// A leader committed an entry of an earlier term by counting its replicas.
+    CountedOldEntry,
+    VotedForOutdatedLog,
+    CommittedWithoutMajority,
+    DidNotCheckPreviousEntry,
+    LoweredTerm,
+    AppliedOutOfOrder,
+}
 
 const ONE_VOTE: &str = "Grant a vote only if votedFor is empty or names that candidate, and clear \
     votedFor only when the term rises (Raft paper, §5.2).";
 
-const PERSIST_LOG: &str = "Persist new entries before acknowledging them, and read the log back \
-    at the start (Raft paper, figure 2).";
-
 const COMPARE_LOGS: &str = "Before granting a vote, compare the terms of the last entries, and \
     their indexes only if those are equal (Raft paper, §5.4.1).";
-
-const CHECK_PREVIOUS: &str = "Reject an AppendEntries unless the log has an entry at prevLogIndex \
-    with prevLogTerm (Raft paper, §5.3).";
-
-const STEP_DOWN: &str = "Step down on any message with a higher term, and check the role again \
-    before each AppendEntries is sent (Raft paper, §5.1).";
 
 /// Advice for the operators of a production system such as etcd, who cannot change its code.
 const FOR_OPERATOR: &str = "Check that these logs come from one cluster, and that no server's data \
     directory was wiped, copied, restored from a backup or written without fsync.";
-
-/// Phrases with which the checkers name a cause, each with its advice. A field for the cause would
-/// break users of the public [`Finding`], so its text is searched, and the tests tie each phrase to
-/// a log that produces it.
-const BY_CAUSE: [(&str, &str); 12] = [
-    (" forgot its ", PERSIST_VOTE),
-    (" voted for both", ONE_VOTE),
-    (" sent entries in term ", STEP_DOWN),
-    (
-        ", which is not a majority.",
-        "Count each voter once, ignore replies from earlier terms, and lead only with more than \
-         half of all servers (Raft paper, §5.2).",
-    ),
-    (" had lost it when it restarted.", PERSIST_LOG),
-    (
-        " had acknowledged it, and dropped it.",
-        "Truncate the log only at an entry whose term conflicts. A late AppendEntries must not \
-         shorten it (Raft paper, figure 2).",
-    ),
-    (
-        " by counting replicas",
-        "Advance commitIndex only to an entry of the leader's current term (Raft paper, §5.4.2).",
-    ),
-    (" voted for it, though ", COMPARE_LOGS),
-    (
-        " servers are known to have stored it.",
-        "Commit an entry only once a majority has acknowledged it. Set matchIndex from the request \
-         that succeeded (Raft paper, figure 2).",
-    ),
-    (" may not have checked the previous entry.", CHECK_PREVIOUS),
-    (
-        "'s term went back ",
-        "Ignore messages with a lower term, and never take currentTerm from one (Raft paper, §5.1).",
-    ),
-    (
-        " applied entry ",
-        "Apply entries in order from one place, and ignore a snapshot that ends before lastApplied \
-         (Raft paper, figure 2).",
-    ),
-];
 
 impl Finding {
     /// Returns advice on what to fix or check first, worded for the format of `log`.
@@ -70,8 +40,52 @@ impl Finding {
         if log.formats().iter().any(|format| format.is_production()) {
             return FOR_OPERATOR;
         }
-        let cause = BY_CAUSE.iter().find(|(phrase, _)| self.text.contains(phrase));
-        cause.map_or_else(|| by_property(self.promise), |(_, advice)| advice)
+        self.cause.map_or_else(|| by_property(self.promise), by_cause)
+    }
+}
+
+fn by_cause(cause: Bug) -> &'static str {
+    match cause {
+        Bug::ForgotVote => {
+            "Persist votedFor and currentTerm before replying to a vote request, and read them \
+             back at the start (Raft paper, figure 2)."
+        }
+        Bug::VotedTwice => ONE_VOTE,
+        Bug::DidNotStepDown => {
+            "Step down on any message with a higher term, and check the role again before each \
+             AppendEntries is sent (Raft paper, §5.1)."
+        }
+        Bug::LedWithoutMajority => {
+            "Count each voter once, ignore replies from earlier terms, and lead only with more \
+             than half of all servers (Raft paper, §5.2)."
+        }
+        Bug::ForgotEntry => {
+            "Persist new entries before acknowledging them, and read the log back at the start \
+             (Raft paper, figure 2)."
+        }
+        Bug::DroppedAcknowledgedEntry => {
+            "Truncate the log only at an entry whose term conflicts. A late AppendEntries must not \
+             shorten it (Raft paper, figure 2)."
+        }
+        Bug::CountedOldEntry => {
+            "Advance commitIndex only to an entry of the leader's current term (Raft paper, §5.4.2)."
+        }
+        Bug::VotedForOutdatedLog => COMPARE_LOGS,
+        Bug::CommittedWithoutMajority => {
+            "Commit an entry only once a majority has acknowledged it. Set matchIndex from the \
+             request that succeeded (Raft paper, figure 2)."
+        }
+        Bug::DidNotCheckPreviousEntry => {
+            "Reject an AppendEntries unless the log has an entry at prevLogIndex with prevLogTerm \
+             (Raft paper, §5.3)."
+        }
+        Bug::LoweredTerm => {
+            "Ignore messages with a lower term, and never take currentTerm from one (Raft paper, §5.1)."
+        }
+        Bug::AppliedOutOfOrder => {
+            "Apply entries in order from one place, and ignore a snapshot that ends before \
+             lastApplied (Raft paper, figure 2)."
+        }
     }
 }
 
@@ -210,12 +224,6 @@ mod tests {
             findings.extend(report.findings);
         }
         assert!(wrong.is_empty(), "{wrong:#?}");
-        for (phrase, _) in BY_CAUSE {
-            assert!(
-                findings.iter().any(|finding| finding.text.contains(phrase)),
-                "no sample has '{phrase}'"
-            );
-        }
         for property in Property::ALL {
             assert!(findings.iter().any(|finding| finding.promise == property), "{property:?}");
         }

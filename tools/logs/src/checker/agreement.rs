@@ -10,7 +10,7 @@
 
 use super::prescan::NextTerm;
 use super::replica::Role;
-use super::{Basis, Checkers, Run, finding};
+use super::{Basis, Bug, Checkers, Run, finding};
 use crate::context::{Context, Detail};
 use crate::event::{Event, Position, Server, Value};
 use crate::property::Property;
@@ -224,9 +224,11 @@ impl Checkers {
             } else {
                 format!("{one} and {other} {verb} different entries at index {printed}.")
             };
-            text.push_str(&self.minority_of(index, &known).unwrap_or_default());
+            let minority = self.minority_of(index, &known);
+            text.extend(minority.as_deref());
             let proof = [known.line, known.stored, stored];
-            self.report(finding(&claim.event, Property::CommittedAgree, text, &proof), basis);
+            let finding = finding(&claim.event, Property::CommittedAgree, text, &proof);
+            self.report(finding.caused_by(minority.map(|_| Bug::CommittedWithoutMajority)), basis);
         }
     }
 
@@ -349,27 +351,36 @@ impl Checkers {
 
         // Add the most specific cause that the log shows.
         let mut proof = vec![entry.line, own.map_or(0, |own| own.line)];
-        if let Some(lost) = lost.filter(|lost| lost.has(index)) {
+        let cause = if let Some(lost) = lost.filter(|lost| lost.has(index)) {
             text += &format!(" {leader} had lost it when it restarted.");
             proof.push(lost.line);
+            Some(Bug::ForgotEntry)
         } else if let Some(dropped) = dropped.filter(|dropped| dropped.has(index)) {
             text += &format!(" {leader} had acknowledged it, and dropped it.");
             proof.push(dropped.line);
+            Some(Bug::DroppedAcknowledgedEntry)
         } else if entry.is_counted_late {
             text += &format!(
                 " {other} led term {} and committed an entry of term {} by counting replicas, \
                  which is unsafe.",
                 entry.committed_in, entry.term
             );
+            Some(Bug::CountedOldEntry)
         } else if let Some((voter, line)) = self.outdated_voter(event.server, term) {
             text += &format!(" {voter} voted for it, though its own log was more up to date.");
             proof.push(line);
+            Some(Bug::VotedForOutdatedLog)
         } else if let Some(minority) = self.minority(term, [event.server; 2]) {
             text.push_str(&minority);
+            Some(Bug::LedWithoutMajority)
         } else if let Some(minority) = self.minority_of(index, &entry) {
             text.push_str(&minority);
-        }
-        self.report(finding(event, Property::LeaderHasCommitted, text, &proof), Basis::WholeLog);
+            Some(Bug::CommittedWithoutMajority)
+        } else {
+            None
+        };
+        let finding = finding(event, Property::LeaderHasCommitted, text, &proof);
+        self.report(finding.caused_by(cause), Basis::WholeLog);
         true
     }
 }

@@ -4,7 +4,7 @@
 //! A violation's `Basis` says what it assumes. `prescan` holds the facts that a first pass
 //! collected from all of the cluster's events. A term of 0 is unknown.
 
-use super::{Basis, Checkers, Run, finding};
+use super::{Basis, Bug, Checkers, Run, finding};
 use crate::context::{Context, Detail, Format, Servers};
 use crate::event::{Event, EventKind, Position, Server};
 use crate::property::Property;
@@ -156,7 +156,8 @@ impl Checkers {
         if double_vote.is_forgotten() {
             text.push_str(" It forgot its first vote when it restarted.");
         }
-        self.report(finding(event, Property::OneVote, text, &[first.line]), basis);
+        let finding = finding(event, Property::OneVote, text, &[first.line]);
+        self.report(finding.caused_by(double_vote.cause()), basis);
     }
 
     /// Records a leader, announced by itself or by another server, and checks that the term has no
@@ -196,7 +197,8 @@ impl Checkers {
         let names = (self.name(first.server), self.name(server));
         if !first.is_elected {
             let text = format!("{} sent entries in term {term}, which {} led.", names.0, names.1);
-            self.report(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
+            let finding = finding(event, Property::OneLeader, text, &[first.line]);
+            self.report(finding.caused_by(Bug::DidNotStepDown), Basis::Stated);
             return;
         }
 
@@ -204,15 +206,20 @@ impl Checkers {
         let mut text = format!("{} and {} both led term {term}.", names.0, names.1);
         let mut proof = vec![first.line];
         let is_guess = |vote: Vote| self.run.prescan.guesses.contains(&vote.line);
-        if let Some(double_vote) = self.run.elections.double_vote(term, first.server, server)
+        let cause = if let Some(double_vote) =
+            self.run.elections.double_vote(term, first.server, server)
             && !is_guess(double_vote.first)
             && !is_guess(double_vote.second)
         {
             text.push_str(&self.describe(&double_vote));
             proof.extend([double_vote.first.line, double_vote.second.line]);
+            Some(double_vote.cause())
         } else if let Some(minority) = self.minority(term, [first.server, server]) {
             text.push_str(&minority);
-        }
+            Some(Bug::LedWithoutMajority)
+        } else {
+            None
+        };
 
         // It is only a suspicion if the lines may be copies, or come from two clusters.
         let [one, other] =
@@ -228,7 +235,8 @@ impl Checkers {
         } else {
             Basis::Stated
         };
-        if self.report(finding(event, Property::OneLeader, text, &proof), basis) || basis == COPY {
+        let finding = finding(event, Property::OneLeader, text, &proof).caused_by(cause);
+        if self.report(finding, basis) || basis == COPY {
             self.run.elections.reported.insert((term, pair));
         }
     }
@@ -272,7 +280,8 @@ impl Checkers {
         if let Some(led) = led {
             text.push_str(&format!(" {sender} had led term {led}."));
         }
-        self.report(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
+        let finding = finding(event, Property::OneLeader, text, &[first.line]);
+        self.report(finding.caused_by(Bug::DidNotStepDown), Basis::Stated);
     }
 
     fn describe(&self, double_vote: &DoubleVote) -> String {
@@ -407,6 +416,10 @@ fn pair(one: Server, other: Server) -> [Server; 2] {
 impl DoubleVote {
     fn candidates(&self) -> [Server; 2] {
         pair(self.first.candidate, self.second.candidate)
+    }
+
+    fn cause(&self) -> Bug {
+        if self.is_forgotten() { Bug::ForgotVote } else { Bug::VotedTwice }
     }
 
     /// Whether the voter restarted between its two votes.

@@ -6,7 +6,7 @@
 
 use super::progress::RESTARTED;
 use super::replica::{Role, StoredEntry};
-use super::{Basis, Checkers, finding};
+use super::{Basis, Bug, Checkers, finding};
 use crate::context::Servers;
 use crate::event::{Event, EventKind, Server, Value};
 use crate::property::Property;
@@ -155,7 +155,11 @@ impl Checkers {
             return;
         };
         let basis = if values_differ { Basis::Stated } else { Basis::WholeLog };
-        self.report(finding(event, Property::LogMatching, text, &[known.line]), basis);
+        let finding = finding(event, Property::LogMatching, text, &[known.line]);
+        self.report(
+            finding.caused_by((!values_differ).then_some(Bug::DidNotCheckPreviousEntry)),
+            basis,
+        );
     }
 }
 

@@ -44,6 +44,8 @@ mod prescan;
 mod progress;
 pub(super) mod replica;
 
+pub(crate) use advice::Bug;
+
 use crate::analysis::Suspicion;
 use crate::context::{Context, Detail, Format};
 use crate::event::{Content, Event, EventKind, Message, Position, Server};
@@ -377,5 +379,11 @@ fn finding(event: &Event, property: Property, text: String, others: &[u32]) -> F
     proof.push(line);
     proof.sort_unstable();
     proof.dedup();
-    Finding { promise: property, text, line, at_us, proof }
+    Finding { promise: property, text, line, at_us, proof, cause: None }
+}
+
+impl Finding {
+    fn caused_by(self, cause: impl Into<Option<Bug>>) -> Self {
+        Self { cause: cause.into(), ..self }
+    }
 }

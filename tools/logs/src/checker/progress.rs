@@ -5,7 +5,7 @@
 
 use super::agreement::Source;
 use super::replica::{Logged, Role};
-use super::{Basis, Checkers, finding};
+use super::{Basis, Bug, Checkers, finding};
 use crate::context::{Context, Format};
 use crate::event::{Event, Position, Server};
 use crate::property::Property;
@@ -71,10 +71,8 @@ impl Checkers {
         };
         let name = self.name(event.server);
         let text = format!("{name}'s term went back from {} to {term}.", before.value);
-        self.report(
-            finding(event, Property::MonotonicTermsAndIndexes, text, &[before.line]),
-            basis,
-        );
+        let finding = finding(event, Property::MonotonicTermsAndIndexes, text, &[before.line]);
+        self.report(finding.caused_by(Bug::LoweredTerm), basis);
     }
 
     /// Records a commit index or an applied index, and checks that it does not decrease.
@@ -119,7 +117,8 @@ impl Checkers {
         } else {
             format!("{name}'s commit index went back from {from} to {to}.")
         };
-        let finding = finding(event, Property::MonotonicTermsAndIndexes, text, &[before.line]);
+        let finding = finding(event, Property::MonotonicTermsAndIndexes, text, &[before.line])
+            .caused_by(is_apply.then_some(Bug::AppliedOutOfOrder));
         let is_inexact = matches!(context.format, Format::Prose | Format::EtcdTrace)
             || context.format.is_production()
             || self.run.prescan.with_missing_applies.contains(event.server);
