@@ -141,7 +141,9 @@ pub enum Unusable {
     /// The input is not text.
     Binary,
     /// No line was recognised as a Raft event.
-    NoEvent { lines: usize, nearest: Option<Fault>, unknown_words: UnknownWords },
+    NoEvent { nearest: Option<Fault>, unknown_words: UnknownWords },
+    /// The log has no event, and these sentences say why, or whose log it is.
+    Explained(String),
 }
 
 impl fmt::Display for Unusable {
@@ -151,11 +153,8 @@ impl fmt::Display for Unusable {
             Self::Binary => {
                 f.write_str("This is not a text file. If it is compressed, unpack it first.")
             }
-            // Whole sentences explain the whole log. A new variant would break users' matches.
-            Self::NoEvent { nearest: Some(fault), .. } if fault.why.ends_with('.') => {
-                f.write_str(&fault.why)
-            }
-            Self::NoEvent { nearest, unknown_words, .. } => {
+            Self::Explained(why) => f.write_str(why),
+            Self::NoEvent { nearest, unknown_words } => {
                 write!(f, "{NO_EVENT} ")?;
                 match (nearest, unknown_words.first()) {
                     (Some(fault), _) => write!(f, "The closest is {fault}."),
@@ -304,39 +303,40 @@ impl Log {
 
     /// Returns the error to report if the log has no events.
     pub fn unusable(&self) -> Option<Unusable> {
-        self.events.is_empty().then(|| Unusable::NoEvent {
-            lines: self.lines.len(),
-            nearest: self.why_unusable(),
-            unknown_words: self.unknown_words.clone(),
+        self.events.is_empty().then(|| match self.why_no_event() {
+            Some(why) => Unusable::Explained(why),
+            None => Unusable::NoEvent {
+                nearest: self.faults.first().cloned(),
+                unknown_words: self.unknown_words.clone(),
+            },
         })
     }
 
-    /// Says whose log this is, or else returns the first malformed line.
-    fn why_unusable(&self) -> Option<Fault> {
-        let whole = |why: String| Some(Fault { line: 1, why });
+    /// Says why a log has no events, if that is more than a malformed line or an unknown keyword.
+    fn why_no_event(&self) -> Option<String> {
         // The part that was left out may have events, so nothing follows about the format.
         if let Some(headline) = self.size_headline() {
-            return whole(format!(
-                "{headline} No line of the rest was recognised as a Raft event."
-            ));
+            return Some(format!("{headline} No line of the rest was recognised as a Raft event."));
         }
         if let Some(advice) = self.indented_json_advice() {
-            return whole(advice);
+            return Some(advice);
         }
         if let Some(format) = self.formats.first() {
-            return whole(format!(
+            return Some(format!(
                 "This looks like a log of {}, but no election was recognised. To have its \
                  elections checked, give the log reader whole logs, of all servers.",
                 format.name()
             ));
+        }
+        if let Some(unsupported) = &self.unsupported {
+            return Some(unsupported.why.clone());
         }
         // Only the author of a Raft can change what it prints, and a test is the sign of one.
         let advice =
             format!("{NO_EVENT} A Raft of your own can print '000412 VOTE S1 -> S2 term=4'.");
         let mut lines = (1..=self.line_count() as u32).filter_map(|number| self.line(number));
         let is_tested = !self.tests.is_empty() || lines.any(|line| is_summary(&line));
-        let fault = self.unsupported.as_ref().or(self.faults.first()).cloned();
-        fault.or(whole(advice).filter(|_| is_tested && self.unknown_words.is_empty()))
+        (is_tested && self.faults.is_empty() && self.unknown_words.is_empty()).then_some(advice)
     }
 
     /// Asks for one record on each line, if some are spread over several, as `jq` prints them.
