@@ -323,6 +323,12 @@ impl Extend<Server> for Servers {
     }
 }
 
+impl From<Server> for Servers {
+    fn from(server: Server) -> Self {
+        Self::from_iter([server])
+    }
+}
+
 impl FromIterator<Server> for Servers {
     fn from_iter<T: IntoIterator<Item = Server>>(servers: T) -> Self {
         let mut set = Self::default();

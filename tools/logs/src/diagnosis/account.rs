@@ -232,7 +232,8 @@ fn restarts_and_stops(cx: &RunContext) -> Vec<Item> {
         let statement = statement(text, events.iter().copied());
         items.push(Item { priority, position: events[0], statement });
     };
-    for (text, event) in causes::membership_changes(cx) {
+    for (change, event) in causes::membership_changes(cx) {
+        let text = change.text(cx);
         add(Priority::Notable, text, &[event]);
     }
     let mut changes = Vec::new();

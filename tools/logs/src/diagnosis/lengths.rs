@@ -6,7 +6,7 @@
 
 use super::Outage;
 use super::availability::{Downtime, Leaderless, TimeRange};
-use super::run_context::RunContext;
+use super::run_context::{RunContext, Sentence};
 use crate::Span;
 
 /// Formats bounds as `3 s`, `between 3 s and 5 s`, `at least 3 s` or `up to 5 s`.
@@ -100,7 +100,8 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
         _ => bounds(least_us, None),
     };
     let known = known.map(|known| format!(" ({known})")).unwrap_or_default();
-    let witness = leaderless.map(|leaderless| format!(": {}", of_leaderless(cx, leaderless)));
+    let witness =
+        leaderless.map(|leaderless| format!(": {}", of_leaderless(cx, leaderless).text(cx)));
     format!("The log reader cannot tell {question}{known}{}.", witness.unwrap_or_default())
 }
 
@@ -169,22 +170,23 @@ fn unobserved(cx: &RunContext) -> Option<Span> {
 }
 
 /// Formats a clause such as `S1 had no leader for the last 4 s`.
-pub(super) fn of_leaderless(cx: &RunContext, leaderless: &Leaderless) -> String {
+pub(super) fn of_leaderless(cx: &RunContext, leaderless: &Leaderless) -> Sentence {
     let Leaderless { server, range, is_ongoing } = *leaderless;
-    let (name, length) = (cx.name(server), Span(range.length_us()));
+    let length = Span(range.length_us());
     // If the server's log began just before, it may have been campaigning already.
     let life = cx.history.member(server).life_at(range.events[0]);
     let is_cut = life.is_some_and(|life| {
         !life.is_new
             && cx.elapsed_us(life.first(), range.events[0]) <= cx.timelines.timing.detection_us
     });
-    if is_ongoing {
-        format!("{name} had no leader for the last {length}")
+    let rest = if is_ongoing {
+        format!("had no leader for the last {length}")
     } else if is_cut && !cx.contact(server).has_lost_leader(cx, range.events[0]) {
-        format!("{name} had no leader for at least {}", length.floor())
+        format!("had no leader for at least {}", length.floor())
     } else {
-        format!("{name} had no leader for {length}")
-    }
+        format!("had no leader for {length}")
+    };
+    Sentence::about(server, rest)
 }
 
 /// Returns the longest time without a leader that began for some server during an outage.

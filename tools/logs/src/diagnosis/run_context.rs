@@ -253,18 +253,11 @@ impl<'a> RunContext<'a> {
     /// Formats terms as `term 4`, `terms 3 and 5` or `terms 7 to 14`. Returns `None` if none is
     /// known.
     pub(super) fn terms(&self, terms: impl IntoIterator<Item = u32>) -> Option<String> {
-        let mut terms: Vec<_> = terms.into_iter().filter(|term| *term > 0).collect();
-        terms.sort_unstable();
-        terms.dedup();
+        let terms = known_terms(terms);
         let word = self.term_word();
         let first = terms.first()?;
         let last = terms.last()?;
-        let stretches = terms.chunk_by(|term, next| term + 1 == *next);
-        let ranges = stretches.flat_map(|stretch| match stretch {
-            [first, _, .., last] => vec![format!("{first} to {last}")],
-            few => few.iter().map(u32::to_string).collect(),
-        });
-        let ranges: Vec<_> = ranges.take(ITEMS_LISTED + 1).collect();
+        let ranges = term_ranges(&terms);
         Some(match terms.len() {
             1 => format!("{word} {first}"),
             count if ranges.len() > ITEMS_LISTED => {
@@ -290,6 +283,63 @@ impl<'a> RunContext<'a> {
 
     fn is_error(&self, stop: usize) -> bool {
         matches!(self.detail(stop), Some(Detail::Panic | Detail::DataLoss))
+    }
+}
+
+/// Whether [`RunContext::terms`] lists these terms, as in `terms 3 and 5`.
+pub(super) fn lists_terms(terms: impl IntoIterator<Item = u32>) -> bool {
+    (2..=ITEMS_LISTED).contains(&term_ranges(&known_terms(terms)).len())
+}
+
+/// Returns the distinct terms other than 0, in order.
+fn known_terms(terms: impl IntoIterator<Item = u32>) -> Vec<u32> {
+    let mut terms: Vec<_> = terms.into_iter().filter(|term| *term > 0).collect();
+    terms.sort_unstable();
+    terms.dedup();
+    terms
+}
+
+/// Formats ordered terms as `3` or `5 to 9`, up to one more than a list may have.
+fn term_ranges(terms: &[u32]) -> Vec<String> {
+    let stretches = terms.chunk_by(|term, next| term + 1 == *next);
+    let ranges = stretches.flat_map(|stretch| match stretch {
+        [first, _, .., last] => vec![format!("{first} to {last}")],
+        few => few.iter().map(u32::to_string).collect(),
+    });
+    ranges.take(ITEMS_LISTED + 1).collect()
+}
+
+/// A sentence of a headline. Its subject is kept apart, so that "It" can take its place.
+#[derive(Clone)]
+pub(super) struct Sentence {
+    /// The servers whose names come before `rest`. If there are none, `rest` is the whole sentence.
+    subject: Servers,
+    pub rest: String,
+}
+
+impl Sentence {
+    pub(super) fn about(subject: impl Into<Servers>, rest: impl Into<String>) -> Self {
+        Self { subject: subject.into(), rest: rest.into() }
+    }
+
+    pub(super) fn text(&self, cx: &RunContext) -> String {
+        if self.subject.is_empty() {
+            return self.rest.clone();
+        }
+        format!("{} {}", cx.names(self.subject), self.rest)
+    }
+
+    /// Joins two sentences. If both are about the same server, the second says "It".
+    pub(super) fn followed_by(&self, cx: &RunContext, next: &Self) -> String {
+        let is_same = self.subject.len() == 1 && self.subject == next.subject;
+        let next = if is_same { format!("It {}", next.rest) } else { next.text(cx) };
+        format!("{} {next}", self.text(cx))
+    }
+}
+
+impl From<String> for Sentence {
+    fn from(text: String) -> Self {
+        Self::about(Servers::default(), text)
     }
 }
 

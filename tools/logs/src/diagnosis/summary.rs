@@ -2,7 +2,7 @@
 
 use super::causes::{Explanation, LeaderLoss, attempts, course, has_current};
 use super::history::Leadership;
-use super::run_context::{RunContext, times};
+use super::run_context::{RunContext, Sentence, lists_terms, times};
 use super::{CauseKind, Health, lengths};
 use crate::read::time::SECOND_US;
 use crate::{Detail, EventKind, Format, Server, Span};
@@ -57,7 +57,8 @@ pub(super) fn summarize(
         explanations.split_at(explanations.partition_point(|explanation| !explanation.is_aside));
     let (health, mut headline) = of_causes(cx, losses, causes);
     if let ([], [aside, ..]) = (causes, asides) {
-        headline.rest = format!("{} {}", headline.rest, aside.summary).trim_start().to_owned();
+        headline.rest =
+            format!("{} {}", headline.rest, aside.summary.text(cx)).trim_start().to_owned();
     }
     (health, headline)
 }
@@ -74,28 +75,24 @@ fn of_causes(
     if cx.has_measured_outages() {
         return (health, for_operator(cx, health, cause));
     }
-    let cause = cause.map(|explanation| explanation.summary.as_str());
+    let cause = cause.map(|explanation| explanation.summary.clone());
+    let no_reason = || Sentence::from(NO_REASON.to_owned());
     let (state, reason) = match health {
-        Health::Stuck => (stuck(cx), cause.or(Some(NO_REASON))),
-        Health::Unstable => (unstable(cx), cause.or(Some(NO_REASON))),
+        Health::Stuck => (stuck(cx), Some(cause.unwrap_or_else(no_reason))),
+        Health::Unstable => (unstable(cx).into(), Some(cause.unwrap_or_else(no_reason))),
         Health::Recovered => {
             let has_changed = cx.leaderships().count() > 1 && rival(cx).is_none();
-            (ending(cx), cause.or(has_changed.then_some(NO_REASON)))
+            (ending(cx), cause.or(has_changed.then(no_reason)))
         }
-        Health::Unknown if cx.may_miss_victories => (ending(cx), Some(NO_VICTORY)),
+        Health::Unknown if cx.may_miss_victories => {
+            (ending(cx), Some(NO_VICTORY.to_owned().into()))
+        }
         Health::Steady | Health::Unknown => (ending(cx), cause),
     };
     // `raftbank test` gives its own explanation of a failure.
-    let reason = if course::is_explained(cx) { None } else { reason };
-    let Some(reason) = reason else { return (health, Headline::new(state)) };
-
-    // If both sentences are about the same server, the second says "It".
-    let mut names = cx.run.servers.iter().map(|server| format!("{} ", cx.name(server)));
-    let subject = names.find(|name| state.starts_with(name) && !state.contains(" and "));
-    let predicate = subject.and_then(|name| reason.strip_prefix(&name));
-    let text = match predicate.filter(|rest| !rest.starts_with("and ")) {
-        Some(rest) => format!("{state} It {rest}"),
-        None => format!("{state} {reason}"),
+    let text = match reason.filter(|_| !course::is_explained(cx)) {
+        Some(reason) => state.followed_by(cx, &reason),
+        None => state.text(cx),
     };
     (health, Headline::new(text))
 }
@@ -111,14 +108,14 @@ fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) ->
     let all_clear = length.take_if(|_| outages.is_empty());
     let is_unexplained = outages.iter().any(|outage| outage.least_us > 0);
     let no_reason = is_unexplained.then(|| NO_REASON.to_owned());
-    let reason = cause.map(|explanation| explanation.summary.clone()).or(no_reason);
+    let reason = cause.map(|explanation| explanation.summary.text(cx)).or(no_reason);
 
     // End with who leads, or with why the log cannot say.
     let has_unnamed_leader =
         !outages.is_empty() && cx.timelines.ongoing_outage().is_none() && !cx.has_shut_down();
     let state = match (health, cx.current_leader()) {
         (Health::Unstable, _) => Some(unstable(cx)),
-        _ if rival(cx).is_some() => Some(ending(cx)),
+        _ if rival(cx).is_some() => Some(ending(cx).text(cx)),
         (_, Some(leadership)) if !leadership.is_identified() => {
             Some(format!("The last recognised leader is {}.", cx.name(leadership.leader)))
         }
@@ -136,7 +133,7 @@ fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) ->
         {
             None
         }
-        _ => Some(ending(cx)),
+        _ => Some(ending(cx).text(cx)),
     };
     let rest = [length, reason, state].into_iter().flatten().collect::<Vec<_>>().join(" ");
     Headline { all_clear, rest }
@@ -269,23 +266,28 @@ fn is_unstable(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> bool {
 }
 
 /// Describes the end of a stuck run, with a duration if the log proves one.
-fn stuck(cx: &RunContext) -> String {
+fn stuck(cx: &RunContext) -> Sentence {
     let period = cx.last_period();
+    let no_leader = || "No leader was recognised at the end.".to_owned().into();
     if period.leaderless_from.is_none() {
-        return match period.leadership {
-            Some(leadership) => format!("{}, but seems unable to commit.", leads(cx, leadership)),
-            None => "No leader was recognised at the end.".to_owned(),
-        };
+        return period.leadership.map_or_else(no_leader, |leadership| {
+            let term = cx.term(leadership.term);
+            Sentence::about(leadership.leader, format!("leads{term}, but seems unable to commit."))
+        });
     }
     if let Some(outage) = cx.timelines.ongoing_outage().filter(|outage| outage.least_us > 0) {
-        return format!("No leader was recognised for the last {}.", Span(outage.least_us));
+        return format!("No leader was recognised for the last {}.", Span(outage.least_us)).into();
     }
     let own = period.challengers.iter().find_map(|server| cx.contact(server).ongoing());
     let is_timed = cx.history.shows.times && !cx.is_free_text();
     match own.filter(|leaderless| is_timed && leaderless.range.length_us() > 0) {
-        Some(leaderless) => lengths::of_leaderless(cx, leaderless) + ".",
-        None if period.challengers.is_empty() => "No leader was recognised at the end.".to_owned(),
-        None => format!("{} had no leader at the end.", cx.names(period.challengers)),
+        Some(leaderless) => {
+            let mut sentence = lengths::of_leaderless(cx, leaderless);
+            sentence.rest.push('.');
+            sentence
+        }
+        None if period.challengers.is_empty() => no_leader(),
+        None => Sentence::about(period.challengers, "had no leader at the end."),
     }
 }
 
@@ -308,38 +310,46 @@ fn rival(cx: &RunContext) -> Option<Server> {
 }
 
 /// Describes the end of a run that is neither stuck nor unstable.
-fn ending(cx: &RunContext) -> String {
+fn ending(cx: &RunContext) -> Sentence {
     let period = cx.last_period();
     // Without any leader, there are at most elections to report.
     let Some(last) = period.leadership else {
         let (Some(latest), Some(_)) = (period.failed.last(), period.leaderless_from) else {
-            return "No line was recognised as naming a leader.".to_owned();
+            return "No line was recognised as naming a leader.".to_owned().into();
         };
         let elections = plural(period.failed.len(), "an election", "elections");
         let terms = period.failed.iter().map(|campaign| campaign.term);
-        let in_terms = if latest.is_pre_vote { String::new() } else { cx.in_terms(terms) };
+        let in_terms = if latest.is_pre_vote { String::new() } else { cx.in_terms(terms.clone()) };
         let outcome = if cx.may_miss_victories { "" } else { "; no win was recognised" };
-        return format!("{} started {elections}{in_terms}{outcome}.", cx.names(period.challengers));
+        let sentence =
+            Sentence::about(period.challengers, format!("started {elections}{in_terms}{outcome}."));
+        // After a list of terms, "It" would be unclear.
+        let has_list = !latest.is_pre_vote && lists_terms(terms);
+        return if has_list { sentence.text(cx).into() } else { sentence };
     };
 
     // Otherwise name the last leader, and say whether it still leads.
     let (name, term) = (cx.name(last.leader), cx.term(last.term));
     if let Some(rival) = rival(cx) {
         let rival = cx.name(rival);
-        return format!("{rival} and then {name} became leader; the log gives{term} for both.");
+        return format!("{rival} and then {name} became leader; the log gives{term} for both.")
+            .into();
     }
     match (cx.current_leader(), cx.leaderships().count() - 1) {
-        (Some(_), 0) if last.term == 0 => format!("{name} is the leader."),
-        (Some(_), 0) => format!("{name} leads{term}."),
+        (Some(_), 0) if last.term == 0 => Sentence::about(last.leader, "is the leader."),
+        (Some(_), 0) => Sentence::about(last.leader, format!("leads{term}.")),
         (Some(_), changes) => {
             format!("The leader changed {}, and {name} leads{term} at the end.", times(changes))
+                .into()
         }
         (None, _) if cx.has_shut_down() => {
             let speakers = cx.run.speakers;
             let who =
                 if speakers.len() > 1 { "the servers".to_owned() } else { cx.names(speakers) };
-            format!("{name} led{term} until {who} stopped.")
+            Sentence::about(last.leader, format!("led{term} until {who} stopped."))
         }
-        (None, _) => format!("{name} led{term}; no successor was recognised."),
+        (None, _) => {
+            Sentence::about(last.leader, format!("led{term}; no successor was recognised."))
+        }
     }
 }

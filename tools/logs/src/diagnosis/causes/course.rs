@@ -71,7 +71,7 @@ pub(in crate::diagnosis) fn summarize(
         return None;
     }
     if let Some(cause) = causes.first() {
-        return Some((Health::Stuck, cause.summary.clone()));
+        return Some((Health::Stuck, cause.summary.text(cx)));
     }
     let health = match (cx.has_passed(), cx.leaderships().count()) {
         (Some(true), 1) => Health::Steady,

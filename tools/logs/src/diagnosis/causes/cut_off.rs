@@ -3,7 +3,7 @@
 use super::Explanation;
 use crate::diagnosis::availability::{Leaderless, TimeRange};
 use crate::diagnosis::history::Leadership;
-use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
+use crate::diagnosis::run_context::{RunContext, Sentence, repeatedly, statement};
 use crate::{CauseKind, Detail, Server, Servers, Span};
 use raftbank_text::plural;
 
@@ -30,7 +30,7 @@ pub(super) fn explain(cx: &RunContext) -> Option<(Explanation, Vec<TimeRange>)> 
         _ => String::new(),
     };
     let verb = plural(servers.len(), "was", "were");
-    let summary = format!("{} {verb} cut off from the leader{extent}.", cx.names(servers));
+    let summary = Sentence::about(servers, format!("{verb} cut off from the leader{extent}."));
     let explanation = Explanation::new(cx, CauseKind::CutOff, summary, shown.collect())
         .current_if(cuts.iter().any(|(cut, _)| cut.is_ongoing));
     Some((explanation, cuts.iter().map(|(cut, _)| cut.range).collect()))

@@ -6,7 +6,7 @@ use super::{Explanation, cut_off, members, reported};
 use crate::diagnosis::availability::Downtime;
 use crate::diagnosis::history::WarningKind;
 use crate::diagnosis::lengths;
-use crate::diagnosis::run_context::{RunContext, statement, times};
+use crate::diagnosis::run_context::{RunContext, Sentence, statement, times};
 use crate::{CauseKind, Detail, Format, Server, Servers, Span, Statement};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -116,7 +116,7 @@ fn majority_down(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u64>)> 
     }
     let first_few = downtimes.iter().take(DOWNTIMES_SHOWN);
     let shown = first_few.map(|&(server, downtime)| describe(cx, server, downtime)).collect();
-    let summary = format!("{} were down, which left no majority.", cx.names(down));
+    let summary = Sentence::about(down, "were down, which left no majority.");
     let advice =
         "If they were not stopped on purpose, read their last lines and their systems' logs.";
     let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown)
@@ -157,7 +157,7 @@ fn crashes(cx: &RunContext, found: &[Explanation]) -> Option<Explanation> {
         return None;
     }
     shown.truncate(DOWNTIMES_SHOWN);
-    let summary = format!("{} went down; no shutdown was recognised.", cx.names(servers));
+    let summary = Sentence::about(servers, "went down; no shutdown was recognised.");
     let is_current =
         members::down_at(cx, cx.last_event()).iter().any(|server| servers.contains(server));
     let explanation = Explanation::new(cx, CauseKind::ServerDown, summary, shown);
@@ -182,8 +182,11 @@ fn lost_leader(cx: &RunContext) -> Option<Explanation> {
             && campaign.candidate != leadership.leader
             && leadership.transfer.is_none()
             && leadership.end.is_none_or(|end| end.event >= first);
-        let (name, leader) = (cx.name(campaign.candidate), cx.name(leadership.leader));
-        let text = format!("{name} stopped hearing from its leader, {leader}.");
+        let leader = cx.name(leadership.leader);
+        let text = Sentence::about(
+            campaign.candidate,
+            format!("stopped hearing from its leader, {leader}."),
+        );
         let explanation = Explanation::stating(cx, CauseKind::Unreachable, text, &[first]);
         is_loss.then(|| explanation.current_if(period.next.is_none()))
     })
@@ -206,7 +209,7 @@ fn lost_contact(cx: &RunContext) -> Option<Explanation> {
     });
     let (first, peer) = failures.next()?;
     let name = cx.name(peer);
-    let text = format!("{} lost contact with {name} for a time.", cx.name(first.server));
+    let text = Sentence::about(first.server, format!("lost contact with {name} for a time."));
     Some(Explanation::stating(cx, CauseKind::Unreachable, text, &[first.event]).current_if(false))
 }
 
@@ -230,11 +233,13 @@ fn short_timeout(cx: &RunContext) -> Option<Explanation> {
             return None;
         }
         let longest_us = early.iter().map(|range| range.length_us()).max()?;
-        let name = cx.name(server);
         let longest = Span(longest_us + cx.timelines.timing.resolution_us).ceil();
         let count = times(early.len());
-        let text = format!("{name} timed out {count} within {longest} of hearing from its leader.");
-        let mut shown = vec![statement(text.clone(), early[0].events)];
+        let text = Sentence::about(
+            server,
+            format!("timed out {count} within {longest} of hearing from its leader."),
+        );
+        let mut shown = vec![statement(text.text(cx), early[0].events)];
         shown.extend(cx.history.member(server).election_timeout.map(|(us, event)| {
             statement(format!("Its election timeout is {}.", Span(us)), [event])
         }));

@@ -7,7 +7,7 @@ use super::leader_loss::{LeaderLoss, fatal_downtime, recent_warnings};
 use super::{Explanation, advice, downtime, members, silence};
 use crate::diagnosis::history::{EndKind, Leadership, WarningKind};
 use crate::diagnosis::periods::LeaderPeriod;
-use crate::diagnosis::run_context::{RunContext, repeatedly, statement, times};
+use crate::diagnosis::run_context::{RunContext, Sentence, repeatedly, statement, times};
 use crate::{CauseKind, Detail, Servers, Span, Statement};
 use std::cmp::Reverse;
 use std::mem::discriminant;
@@ -146,8 +146,8 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let is_stated = leadership.end.is_some_and(|end| end.kind == EndKind::QuorumLost);
     let lost = if is_stated || cx.is_blocking(down) { "lost" } else { "seems to have lost" };
     let summary = match group.all.len() {
-        1 => format!("{name} {lost} its majority{in_term}."),
-        count => format!("The leader {lost} its majority {}.", times(count)),
+        1 => Sentence::about(leadership.leader, format!("{lost} its majority{in_term}.")),
+        count => format!("The leader {lost} its majority {}.", times(count)).into(),
     };
     let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown);
     Some(if cx.is_blocking(down) { explanation } else { explanation.suggesting(suggestion) })
@@ -182,7 +182,8 @@ fn disrupted(cx: &RunContext, group: &Group) -> Option<Explanation> {
         shown.push(statement(format!("Its term made {leader} step down."), [end.event]));
     }
     let count = group.all.iter().filter(|(_, _, loss)| *loss == group.loss).count();
-    let summary = format!("{name} deposed a working leader{}.", repeatedly(count));
+    let summary =
+        Sentence::about(server, format!("deposed a working leader{}.", repeatedly(count)));
     let explanation = Explanation::new(cx, CauseKind::DisruptiveServer, summary, shown);
     Some(explanation.suggesting(format!("{name} may have missed the leader's heartbeats.")))
 }
@@ -196,30 +197,31 @@ fn newer_term(cx: &RunContext, group: &Group) -> Option<Explanation> {
         statement(format!("{name} started an election while {leader} led."), [refusal]),
         statement(format!("Its higher term made {leader} step down."), [end]),
     ];
-    let summary = format!("{name} deposed the leader with a higher term.");
+    let summary = Sentence::about(server, "deposed the leader with a higher term.");
     let explanation = Explanation::new(cx, CauseKind::DisruptiveServer, summary, shown);
     Some(explanation.suggesting(format!("{name} had lost contact with the leader.")))
 }
 
 fn stopped(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let Leadership { leader, term, end, .. } = *group.leadership;
-    let (name, term) = (cx.name(leader), cx.term(term));
+    let term = cx.term(term);
     let stop = end.filter(|end| end.kind == EndKind::Stopped);
     let downtime = fatal_downtime(cx, group.period);
-    let summary = match (stop, downtime.and_then(|downtime| downtime.known)) {
-        (Some(stop), _) => format!("{name} {} while it led{term}.", cx.stop_verb(stop.event)),
-        (None, Some(_)) => format!("{name} went down while it led{term}."),
+    let what = match (stop, downtime.and_then(|downtime| downtime.known)) {
+        (Some(stop), _) => format!("{} while it led{term}.", cx.stop_verb(stop.event)),
+        (None, Some(_)) => format!("went down while it led{term}."),
         // It may have stepped down first, in lines that are missing.
-        (None, None) => format!("{name} led{term}, and later restarted."),
+        (None, None) => format!("led{term}, and later restarted."),
     };
+    let summary = Sentence::about(leader, what);
     let shown = vec![match (stop, downtime) {
-        (Some(stop), _) => statement(summary.clone(), [stop.event]),
+        (Some(stop), _) => statement(summary.text(cx), [stop.event]),
         (_, Some(downtime)) => downtime::describe(cx, leader, downtime),
-        _ => statement(summary.clone(), [end?.event]),
+        _ => statement(summary.text(cx), [end?.event]),
     }];
     let summary = match group.all.len() {
         1 => summary,
-        count => format!("The leader stopped {}.", times(count)),
+        count => format!("The leader stopped {}.", times(count)).into(),
     };
     Some(Explanation::new(cx, CauseKind::LeaderStopped, summary, shown))
 }
@@ -235,7 +237,7 @@ fn absent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     );
     let shown = vec![statement(text, [end, next.begin])];
     let term = cx.term(group.leadership.term);
-    let summary = format!("{name} led{term}, and was replaced.");
+    let summary = Sentence::about(group.leadership.leader, format!("led{term}, and was replaced."));
     let explanation = Explanation::new(cx, CauseKind::Unreachable, summary, shown);
     Some(explanation.advising(advice::AFTER_REPLACEMENT))
 }
@@ -251,10 +253,13 @@ fn slow(cx: &RunContext, group: &Group) -> Option<Explanation> {
         };
         Some((leadership, own(WarningKind::SlowDisk).or_else(|| own(WarningKind::Slow))?))
     })?;
-    let (name, in_term) = (cx.name(warning.server), cx.in_terms([leadership.term]));
+    let in_term = cx.in_terms([leadership.term]);
     let is_disk = warning.kind == WarningKind::SlowDisk;
     let what = if is_disk { "a slow disk" } else { "delays" };
-    let text = format!("{name} reported {what} around the end of its leadership{in_term}.");
+    let text = Sentence::about(
+        warning.server,
+        format!("reported {what} around the end of its leadership{in_term}."),
+    );
     let explanation = Explanation::stating(cx, CauseKind::SlowServer, text, &[warning.event])
         .current_if(group.period.next.is_none());
     if is_disk {
@@ -269,7 +274,7 @@ fn follower_silent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let (leadership, campaign) = (group.leadership, group.period.first_campaign_of(server)?);
     let (name, follower) = (cx.name(leadership.leader), cx.name(server));
     let term = cx.term(leadership.term);
-    let text = format!("{follower} started an election while {name} led{term}.");
+    let text = Sentence::about(server, format!("started an election while {name} led{term}."));
     let events: Vec<_> =
         leadership.links[server.index()].last_events().chain([campaign.begin]).collect();
     let explanation = Explanation::stating(cx, CauseKind::Unreachable, text, &events);
@@ -277,18 +282,18 @@ fn follower_silent(cx: &RunContext, group: &Group) -> Option<Explanation> {
 }
 
 fn transferred(cx: &RunContext, group: &Group) -> Option<Explanation> {
-    let (name, term) = (cx.name(group.leadership.leader), cx.term(group.leadership.term));
+    let term = cx.term(group.leadership.term);
     let transfer = group.leadership.transfer;
     let action = match transfer.and_then(|transfer| cx.detail(transfer)) {
         Some(Detail::ShutdownBegan) => "stepped down for a planned shutdown",
         _ => "started a planned leadership transfer",
     };
-    let text = format!("{name} led{term} and {action}.");
+    let text = Sentence::about(group.leadership.leader, format!("led{term} and {action}."));
     let mut explanation =
         Explanation::stating(cx, CauseKind::PlannedTransfer, text, transfer.as_slice());
     // A headline that measures the outages has counted the handovers already.
     if group.all.len() > 1 && !cx.has_measured_outages() {
-        explanation.summary = format!("There were {} planned handovers.", group.all.len());
+        explanation.summary = format!("There were {} planned handovers.", group.all.len()).into();
     }
     Some(explanation)
 }

@@ -4,7 +4,7 @@
 
 use super::Explanation;
 use crate::diagnosis::history::{Warning, WarningKind};
-use crate::diagnosis::run_context::{RunContext, statement};
+use crate::diagnosis::run_context::{RunContext, Sentence, statement};
 use crate::read::time::SECOND_US;
 use crate::{CauseKind, Detail, Format, Server, Servers, Statement};
 
@@ -44,7 +44,7 @@ pub(super) fn majority_down(cx: &RunContext) -> Option<Explanation> {
     if cx.has_measured_outages() || !cx.is_blocking(down) || cx.has_shut_down() {
         return None;
     }
-    let text = format!("{} stopped, which leaves no majority.", cx.names(down));
+    let text = Sentence::about(down, "stopped, which leaves no majority.");
     let stops: Vec<_> =
         down.iter().filter_map(|server| cx.history.member(server).stopped).collect();
     let advice = "Start them again. If they were not stopped on purpose, read their last lines.";
@@ -85,7 +85,7 @@ pub(super) fn unreachable(cx: &RunContext) -> Option<Explanation> {
     if peers.is_empty() {
         return None;
     }
-    let text = format!("{} could not reach {}.", cx.names(speakers), cx.names(peers));
+    let text = Sentence::about(speakers, format!("could not reach {}.", cx.names(peers)));
     Some(Explanation::stating(cx, CauseKind::Unreachable, text, &events))
 }
 
@@ -114,15 +114,15 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
     let is_empty = emptied.clone().any(|(restart, _)| restart.term == 0);
     let state =
         if is_empty { "with an empty disk" } else { "in an older term than it had reached" };
-    let mut summary = format!("{} restarted {state}.", cx.names(servers));
+    let mut summary = Sentence::about(servers, format!("restarted {state}."));
 
     // A server may also notice the loss itself.
     if let Some(loss) = history.warnings_of(WarningKind::DataLoss).next_back() {
-        let text = format!("{} found that entries it should have are gone.", cx.name(loss.server));
+        let found = Sentence::about(loss.server, "found that entries it should have are gone.");
         if shown.is_empty() {
-            summary.clone_from(&text);
+            summary.clone_from(&found);
         }
-        shown.push(statement(text, [loss.event]));
+        shown.push(statement(found.text(cx), [loss.event]));
         latest = latest.max(Some(loss.event));
     }
     let latest = latest?;
@@ -155,8 +155,8 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
 /// Reports servers that contacted a peer of another cluster.
 pub(super) fn cluster_mismatch(cx: &RunContext) -> Option<Explanation> {
     let mut warnings = cx.history.warnings_of(WarningKind::ClusterMismatch);
-    let names = cx.names(warnings.clone().map(|warning| warning.server).collect());
-    let text = format!("{names} contacted a peer with a different cluster ID.");
+    let servers: Servers = warnings.clone().map(|warning| warning.server).collect();
+    let text = Sentence::about(servers, "contacted a peer with a different cluster ID.");
     let first = warnings.next()?.event;
     Some(Explanation::stating(cx, CauseKind::ClusterMismatch, text, &[first]).suggesting(
         "The servers were bootstrapped separately, or one still has the data of an earlier cluster.",
@@ -192,9 +192,10 @@ pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
         let Warning { server, event, .. } = **warning;
         !has_joined(server, event) && event > since && !starts_election(server, event)
     });
-    let names = cx.names(warnings.clone().map(|warning| warning.server).collect());
+    let servers: Servers = warnings.clone().map(|warning| warning.server).collect();
     let first = warnings.next()?.event;
-    let text = format!("{names} declined to start an election (not a voter, or no known peers).");
+    let text =
+        Sentence::about(servers, "declined to start an election (not a voter, or no known peers).");
     let explanation = Explanation::stating(cx, CauseKind::NotAVoter, text, &[first]);
     let suggestion = "The server had not joined a cluster as a voter, or was removed from it.";
     cx.current_leader().is_none().then(|| explanation.suggesting(suggestion))

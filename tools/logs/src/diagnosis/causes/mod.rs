@@ -19,7 +19,7 @@ pub(super) use leader_loss::{LeaderLoss, losses};
 pub(super) use reported::membership_changes;
 pub(super) use tally::attempts;
 
-use super::run_context::{RunContext, capitalize_anonymous, statement};
+use super::run_context::{RunContext, Sentence, capitalize_anonymous, statement};
 use super::{Cause, CauseKind, Statement};
 use std::collections::BTreeSet;
 
@@ -29,7 +29,7 @@ const MAX_CAUSES: usize = 4;
 pub(super) struct Explanation {
     pub cause: Cause,
     /// One short sentence for the headline.
-    pub summary: String,
+    pub summary: Sentence,
     /// Whether the cause concerns the last leadership or the time after it.
     pub is_current: bool,
     /// Whether this only describes a symptom. It then affects the health and the headline, but is
@@ -116,11 +116,16 @@ fn rank(kind: CauseKind) -> u8 {
 }
 
 impl Explanation {
-    fn new(cx: &RunContext, kind: CauseKind, summary: String, shown: Vec<Statement>) -> Self {
+    fn new(
+        cx: &RunContext,
+        kind: CauseKind,
+        summary: impl Into<Sentence>,
+        shown: Vec<Statement>,
+    ) -> Self {
         let next_step = advice::next_step(kind, cx.history.format);
         Self {
             cause: Cause { kind, shown, suggests: None, next_step },
-            summary,
+            summary: summary.into(),
             is_current: true,
             is_symptom: false,
             is_aside: false,
@@ -130,9 +135,9 @@ impl Explanation {
     }
 
     /// Builds an explanation whose summary is also its one statement, supported by `events`.
-    fn stating(cx: &RunContext, kind: CauseKind, text: String, events: &[usize]) -> Self {
-        let shown = vec![statement(text.clone(), events.iter().copied())];
-        Self::new(cx, kind, text, shown)
+    fn stating(cx: &RunContext, kind: CauseKind, summary: Sentence, events: &[usize]) -> Self {
+        let shown = vec![statement(summary.text(cx), events.iter().copied())];
+        Self::new(cx, kind, summary, shown)
     }
 
     pub(super) fn is(&self, kind: CauseKind) -> bool {

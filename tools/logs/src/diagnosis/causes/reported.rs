@@ -4,7 +4,7 @@
 use super::Explanation;
 use crate::context::Failure;
 use crate::diagnosis::history::{Warning, WarningKind};
-use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
+use crate::diagnosis::run_context::{RunContext, Sentence, repeatedly, statement};
 use crate::read::time::SECOND_US;
 use crate::{CauseKind, Detail, Format, Servers, Span, Statement};
 use raftbank_text::plural;
@@ -89,8 +89,9 @@ pub(super) fn slow_requests(cx: &RunContext) -> Option<Explanation> {
         let delay = cx.log.delay_us(slowest.event).map(|delay_us| {
             format!("{} took {}", plural(count, ", which", "; the longest"), Span(delay_us))
         });
-        let names = cx.names(all.map(|report| report.server).collect());
-        let text = format!("{names} reported {what}{}.", delay.unwrap_or_default());
+        let servers: Servers = all.map(|report| report.server).collect();
+        let text =
+            Sentence::about(servers, format!("reported {what}{}.", delay.unwrap_or_default()));
         let advice =
             "If clients waited, look for large requests, and at the disk and the CPU load.";
         Some(
@@ -103,7 +104,7 @@ pub(super) fn slow_requests(cx: &RunContext) -> Option<Explanation> {
 }
 
 /// Returns a sentence for each change of the members, with the first event that reports it.
-pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(String, usize)> {
+pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(Sentence, usize)> {
     let mut latest = BTreeMap::new();
     let changes = cx.history.warnings.iter().filter_map(|warning| {
         let (member, change) = match warning.kind {
@@ -112,7 +113,8 @@ pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(String, 
             _ => return None,
         };
         let is_new = latest.insert(member, change) != Some(change);
-        is_new.then(|| (format!("{} was {change} the cluster.", cx.name(member)), warning.event))
+        is_new
+            .then(|| (Sentence::about(member, format!("was {change} the cluster.")), warning.event))
     });
     changes.collect()
 }
@@ -139,7 +141,8 @@ fn membership(cx: &RunContext) -> Option<Explanation> {
     let changes = membership_changes(cx);
     let (summary, last) = changes.last()?.clone();
     let latest = changes[changes.len().saturating_sub(CHANGES_SHOWN)..].iter();
-    let mut shown: Vec<_> = latest.map(|(text, event)| statement(text.clone(), [*event])).collect();
+    let mut shown: Vec<_> =
+        latest.map(|(change, event)| statement(change.text(cx), [*event])).collect();
     if let Some(&(event, voters)) = cx.history.configurations.last()
         && cx.elapsed_us(event, last) < cx.timelines.timing.timeout_us
     {
@@ -189,9 +192,9 @@ fn certificate(cx: &RunContext) -> Option<Explanation> {
     let last = all.clone().next_back()?;
     let own = all.filter(|warning| warning.server == last.server);
     let peers = cx.names(own.filter_map(|warning| cx.detail(warning.event)?.peer()).collect());
-    let clause = format!("{} could not connect to {peers}", cx.name(last.server));
-    let shown = vec![with_error(cx, &clause, last.event)];
-    let summary = format!("{clause} because of a certificate error.");
+    let what = format!("could not connect to {peers}");
+    let shown = vec![with_error(cx, &format!("{} {what}", cx.name(last.server)), last.event)];
+    let summary = Sentence::about(last.server, format!("{what} because of a certificate error."));
     let advice =
         "Check the peer certificates' dates, names and authority, and the servers' clocks.";
     let is_current = cx.period_at(last.event).next.is_none();
@@ -255,8 +258,8 @@ fn worst(
     let has_delays = matches!(warning, WarningKind::SlowDisk | WarningKind::Slow);
     let delay_us = |report: &Warning| has_delays.then(|| cx.log.delay_us(report.event)).flatten();
     let quoted = all.clone().max_by_key(|report| delay_us(report))?;
-    let summary =
-        format!("{} {what}.", cx.names(all.clone().map(|warning| warning.server).collect()));
+    let servers: Servers = all.clone().map(|warning| warning.server).collect();
+    let summary = Sentence::about(servers, format!("{what}."));
 
     // One crash may print several fatal lines.
     let count = all

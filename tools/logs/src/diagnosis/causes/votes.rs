@@ -5,7 +5,7 @@ use super::tally::{self, Failure, Tally, attempts};
 use super::{Explanation, LeaderLoss, advice};
 use crate::diagnosis::history::{Answer, WarningKind};
 use crate::diagnosis::periods::LeaderPeriod;
-use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
+use crate::diagnosis::run_context::{RunContext, Sentence, repeatedly, statement};
 use crate::{CauseKind, Refusal, Servers};
 use raftbank_text::{capitalize, plural};
 use std::cmp::Reverse;
@@ -118,10 +118,10 @@ fn started(cx: &RunContext, tallies: &[Tally]) -> String {
 }
 
 /// Formats the start of a sentence, such as `S1 asked for votes 3 times`.
-fn asked(cx: &RunContext, tallies: &[Tally]) -> String {
+fn asked(tallies: &[Tally]) -> String {
     let request =
         if tallies.iter().all(|tally| tally.campaign.is_pre_vote) { "pre-votes" } else { "votes" };
-    format!("{} asked for {request}{}", cx.names(candidates(tallies)), repeatedly(tallies.len()))
+    format!("asked for {request}{}", repeatedly(tallies.len()))
 }
 
 /// Explains vote requests that too few voters answered.
@@ -129,7 +129,7 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let history = cx.history;
     let silent: Servers = tallies.iter().flat_map(|tally| tally.silent.iter()).collect();
 
-    let (asked, names) = (asked(cx, tallies), cx.names(silent));
+    let (asked, names) = (asked(tallies), cx.names(silent));
     let has_silent_candidate = candidates(tallies).iter().any(|server| silent.contains(server));
     let outcome = if tallies.iter().all(Tally::is_ignored_by_all) || has_silent_candidate {
         "no answer was recognised".to_owned()
@@ -138,7 +138,8 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     };
     let requests = [&tallies[0], &tallies[tallies.len() - 1]];
     let requests = requests.map(|tally| tally.campaign.request.unwrap_or(tally.campaign.begin));
-    let text = format!("{asked}{}; {outcome}.", in_terms(cx, tallies));
+    let text =
+        format!("{} {asked}{}; {outcome}.", cx.names(candidates(tallies)), in_terms(cx, tallies));
     let mut shown = vec![statement(text, requests)];
 
     // Add why they were silent, if messages to them failed or they had stopped.
@@ -159,12 +160,12 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let down: Servers = down.filter(|peer| silent.contains(*peer)).collect();
     shown.extend(super::members::stops(cx, down, requests[1]));
 
-    let mut summary = format!("{asked}; {outcome}.");
+    let mut summary = Sentence::about(candidates(tallies), format!("{asked}; {outcome}."));
     if let Some(event) = sign_of_two_voters(cx, tallies) {
         let name = cx.name(tallies[0].campaign.candidate);
         let text =
             format!("As far as {name} knows, there are two members, so a majority needs both.");
-        summary = format!("{summary} {text}");
+        summary.rest += &format!(" {text}");
         shown.push(statement(text, [event]));
     }
     Explanation::new(cx, CauseKind::Unanswered, summary, shown)
@@ -198,7 +199,7 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
         Some(_) => "",
         None => "; no valid reason was recognised",
     };
-    let (asked, first) = (asked(cx, tallies), tallies[0].campaign);
+    let (asked, first) = (asked(tallies), tallies[0].campaign);
     let events = [cited[0].event, cited[cited.len() - 1].event];
     let count = repeatedly(cited.len());
 
@@ -214,10 +215,15 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
     };
     let mut shown = vec![statement(why, events)];
     if first.is_own {
-        let text = format!("{asked}{} and got refusals.", in_terms(cx, tallies));
+        let text = format!(
+            "{} {asked}{} and got refusals.",
+            cx.names(candidates(tallies)),
+            in_terms(cx, tallies)
+        );
         shown.insert(0, statement(text, [first.request.unwrap_or(first.begin)]));
     }
-    let summary = format!("{asked} and got refusals{because}.");
+    let summary =
+        Sentence::about(candidates(tallies), format!("{asked} and got refusals{because}."));
     let explanation = Explanation::new(cx, CauseKind::VotesRefused, summary, shown);
 
     let Some(reason) = reason else {
@@ -245,7 +251,8 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
 
 fn candidate_lost_leader(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let (names, first) = (cx.names(candidates(tallies)), &tallies[0]);
-    let summary = format!("{names} lost contact with a leader that the others kept.");
+    let summary =
+        Sentence::about(candidates(tallies), "lost contact with a leader that the others kept.");
     let text = format!("{names} {}.", started(cx, tallies));
     let refusals = first.refusals.iter().map(|answer| answer.event);
     let shown = vec![
