@@ -6,6 +6,7 @@
 
 use super::ScenarioError;
 use raftbank_bank::base::{Endpoint, quote};
+use raftbank_sim::action::TextErrorKind;
 use raftbank_text::spelling;
 
 /// Rows of words, separated by spaces, and the advice for a line that has one of them.
@@ -117,7 +118,7 @@ pub(super) fn advise(text: &str, mut error: ScenarioError) -> ScenarioError {
     let is_comment = found.ends_with('#') || rest.starts_with("//");
 
     // A message that is not about the line's form, such as one about a limit, needs no example.
-    if !error.message.starts_with("expected") && !error.message.starts_with("''") {
+    if error.kind != TextErrorKind::Unexpected {
         return error;
     }
     let advice = (is_comment.then_some(A_COMMENT))

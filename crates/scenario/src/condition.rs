@@ -204,7 +204,7 @@ fn property(cursor: &mut Cursor<'_>) -> Result<Property, ScenarioError> {
         .find(|property| [property.name(), property.title()].contains(&&*name));
     named.ok_or_else(|| {
         let names = Property::ALL.map(Property::title).join(", ");
-        cursor.error(at, format!("expected one of {names}, found '{name}'"))
+        cursor.expected(at, &format!("one of {names}, found '{name}'"))
     })
 }
 

@@ -81,6 +81,6 @@ pub(super) enum PlayError {
 impl PlayError {
     /// Attaches the line of the statement that failed.
     pub(super) fn at(self, line: usize) -> ScenarioError {
-        ScenarioError { line, column: 1, message: self.to_string() }
+        ScenarioError::of_line(line, self.to_string())
     }
 }

@@ -6,6 +6,7 @@
 use super::action_line::actions;
 use super::{ScenarioError, Statement};
 use raftbank_bank::base::{MAX_SERVERS, ServerId};
+use raftbank_sim::action::TextErrorKind;
 use raftbank_sim::action::cursor::Cursor;
 
 const LEADER: &str = "leader";
@@ -31,11 +32,14 @@ impl LeaderLine {
             return Ok(Self { before: found.before.trim_start().to_owned(), ..found });
         };
 
-        // If a server gets the parser no further, something else is wrong.
-        if error.column <= found.before.chars().count() + 1 {
-            let quotes_a_word = error.message.starts_with("expected");
-            return Err(if quotes_a_word { refusal } else { error });
+        // If a server gets the parser no further, something else is wrong. An unexpected word is
+        // quoted, so that error must be the one about the line as it was written.
+        let leader_column = found.before.chars().count() + 1;
+        if error.column <= leader_column {
+            return Err(if error.kind == TextErrorKind::Unexpected { refusal } else { error });
         }
+
+        // The error is after the stand-in, whose name is shorter than the word that it replaced.
         error.column += LEADER.len() - stand_in.to_string().len();
         if Self::find(&found.after).is_some() {
             let at = found.before.len();

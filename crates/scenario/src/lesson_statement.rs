@@ -75,7 +75,7 @@ fn quoted_text(cursor: &mut Cursor<'_>, expected: &str) -> Result<String, Scenar
     let at = cursor.at();
     let quoted_text = cursor.quoted(&format!("{expected}, in quotes"))?;
     if quoted_text.trim().is_empty() {
-        return Err(cursor.error(at, format!("expected {expected}, not empty text")));
+        return Err(cursor.expected(at, &format!("{expected}, not empty text")));
     }
     Ok(quoted_text)
 }

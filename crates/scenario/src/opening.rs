@@ -3,6 +3,7 @@
 
 use super::ScenarioError;
 use raftbank_bank::base::{AccountId, Revision, ServerId, Set};
+use raftbank_sim::action::TextErrorKind;
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::parse::network_setting;
 use raftbank_sim::action::values::{A_RANGE, A_SPAN, Setting, number, span, span_range};
@@ -133,7 +134,12 @@ fn apply_setting(
         }
         "off" | "on" => {
             for name in setting.value.split(',') {
-                let rule = name.parse().map_err(|why: String| setting.error(cursor, why))?;
+                // A space after a comma leaves a name empty. Like quotes, that calls for an example.
+                let is_malformed = name.is_empty() || name.starts_with('\'');
+                let kind =
+                    if is_malformed { TextErrorKind::Unexpected } else { TextErrorKind::Other };
+                let unknown = |why: String| ScenarioError { kind, ..setting.error(cursor, why) };
+                let rule = name.parse().map_err(unknown)?;
                 let rules = config.rules;
                 let is_off = setting.key == "off";
                 config.rules = if is_off { rules.without(rule) } else { rules.with(rule) };
@@ -145,8 +151,7 @@ fn apply_setting(
                 return Ok(());
             }
             let Ok(account) = key.parse::<AccountId>() else {
-                let message = format!("expected {SETTINGS}, found '{key}='");
-                return Err(setting.error(cursor, message));
+                return Err(setting.unknown(cursor, SETTINGS));
             };
             config.opening_exceptions.insert(account, whole()?);
         }

@@ -50,8 +50,7 @@ struct OpenQuestion {
 
 /// Rejects misplaced statements.
 pub(super) fn check(statements: &[(usize, &Statement)]) -> Result<(), ScenarioError> {
-    let error =
-        |line, error: OrderError| ScenarioError { line, column: 1, message: error.to_string() };
+    let error = |line, error: OrderError| ScenarioError::of_line(line, error.to_string());
 
     let mut part = Part::Head;
     let mut clusters = Vec::new();

@@ -51,7 +51,7 @@ pub struct Block {
 impl Scenario {
     /// Parses a scenario and validates the order of its statements.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
-        let error = |line, message: String| ScenarioError { line, column: 1, message };
+        let error = ScenarioError::of_line;
         if text.len() > input::MAX_BYTES {
             return Err(error(1, InputError::TooLong.to_string()));
         }

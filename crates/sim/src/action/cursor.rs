@@ -1,7 +1,7 @@
 //! A tokenizer that reads one line of a scenario word by word, and reports errors with their
 //! column.
 
-use super::TextError;
+use super::{TextError, TextErrorKind};
 use raftbank_bank::base::{ServerId, quote};
 use std::str::FromStr;
 
@@ -133,13 +133,18 @@ impl<'a> Cursor<'a> {
             Some(word) => format!("'{}'", quote(word.text)),
             None => "the end of the line".to_owned(),
         };
-        self.error(self.at, format!("expected {expected}, found {found}"))
+        self.expected(self.at, &format!("{expected}, found {found}"))
+    }
+
+    /// Builds an "expected …" error at a byte offset of the line.
+    pub fn expected(&self, at: usize, what: &str) -> TextError {
+        TextError { kind: TextErrorKind::Unexpected, ..self.error(at, format!("expected {what}")) }
     }
 
     /// Builds an error at a byte offset of the line.
     pub fn error(&self, at: usize, message: impl Into<String>) -> TextError {
         let column = self.text[..at].chars().count() + 1;
-        TextError { line: self.line, column, message: message.into() }
+        TextError { column, ..TextError::of_line(self.line, message.into()) }
     }
 
     /// Returns the byte offset of the next word.
@@ -190,9 +195,8 @@ impl<'a> Cursor<'a> {
                         'u' => unicode(&mut chars),
                         _ => None,
                     });
-                    let unknown =
-                        "expected an escape: \\n, \\r, \\t, \\0, \\\\, \\\", \\' or \\u{…}";
-                    text.push(escaped.ok_or_else(|| self.error(self.at + at, unknown))?);
+                    let known = "an escape: \\n, \\r, \\t, \\0, \\\\, \\\", \\' or \\u{…}";
+                    text.push(escaped.ok_or_else(|| self.expected(self.at + at, known))?);
                 }
                 other => text.push(other),
             }

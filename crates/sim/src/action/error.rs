@@ -10,4 +10,21 @@ pub struct TextError {
     pub column: usize,
     /// The description, usually "expected …, found …".
     pub message: String,
+    pub kind: TextErrorKind,
+}
+
+/// What a [`TextError`] objects to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TextErrorKind {
+    /// The line lacks what its syntax needs at this position, so an example would help.
+    Unexpected,
+    /// Anything else, such as a limit that is exceeded or a statement that failed.
+    Other,
+}
+
+impl TextError {
+    /// Creates an error about a whole line.
+    pub fn of_line(line: usize, message: String) -> Self {
+        Self { line, column: 1, message, kind: TextErrorKind::Other }
+    }
 }

@@ -18,7 +18,7 @@ mod trick;
 pub mod values;
 
 pub use chaos::Chaos;
-pub use error::TextError;
+pub use error::{TextError, TextErrorKind};
 pub use load_rate::LoadRate;
 pub use parse::parse_action;
 pub use trick::Trick;

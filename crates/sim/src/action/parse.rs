@@ -150,10 +150,7 @@ fn link_settings(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
         match setting.key {
             "delay" => delay = Some(setting.read(cursor, A_RANGE, span_range)?),
             "loss" => loss = setting.read(cursor, A_RATE, rate)?,
-            key => {
-                let message = format!("expected delay= or loss=, found '{key}='");
-                return Err(setting.error(cursor, message));
-            }
+            _ => return Err(setting.unknown(cursor, "delay= or loss=")),
         }
     }
     let expected = "the delay too, such as delay=200ms-500ms, or 'like the others'";
@@ -179,8 +176,7 @@ fn network(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     while cursor.peek().is_some() {
         let setting = Setting::take(cursor)?;
         if !network_setting(&mut settings, &setting, cursor)? {
-            let message = format!("expected {NETWORK_SETTINGS}, found '{}='", setting.key);
-            return Err(setting.error(cursor, message));
+            return Err(setting.unknown(cursor, NETWORK_SETTINGS));
         }
         has_delay |= setting.key == "delay";
     }

@@ -287,8 +287,8 @@ fn errors_give_the_column_and_the_expected_input() {
         ),
         ("Alice: balance by S1", 16, "expected the end of the line, found 'by'".to_owned()),
     ] {
-        let expected = TextError { line: 1, column, message };
-        assert_eq!(parse_action(text), Err(expected), "{text}");
+        let error = parse_action(text).expect_err(text);
+        assert_eq!((error.line, error.column, error.message), (1, column, message), "{text}");
     }
 }
 

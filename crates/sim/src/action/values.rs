@@ -32,8 +32,13 @@ impl<'a> Setting<'a> {
         expected: &str,
         reader: impl Fn(&str) -> Option<T>,
     ) -> Result<T, TextError> {
-        let message = || format!("expected {expected}, found '{}'", quote(self.value));
-        reader(self.value).ok_or_else(|| cursor.error(self.value_at, message()))
+        let what = || format!("{expected}, found '{}'", quote(self.value));
+        reader(self.value).ok_or_else(|| cursor.expected(self.value_at, &what()))
+    }
+
+    /// Builds the error for a key that is none of those `expected`.
+    pub fn unknown(&self, cursor: &Cursor<'_>, expected: &str) -> TextError {
+        cursor.expected(self.key_at, &format!("{expected}, found '{}='", self.key))
     }
 
     /// Builds an error that points at the key.
