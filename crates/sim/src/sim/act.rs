@@ -19,7 +19,7 @@ use super::node::Down;
 use super::stamped::Stamped;
 use super::{ActError, Action, World};
 use crate::legacy;
-use crate::trace::{DiskRecord, EventId, EventKind, NO_PENDING_WRITE, StopReason};
+use crate::trace::{DiskRecord, EventId, EventKind, StopReason};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::{Ppm, Rng};
 use raftbank_bank::base::{Change, ClientId, Endpoint, Rules, ServerId};
@@ -139,10 +139,8 @@ impl World {
             }
             Action::FillDisk { server } => {
                 // The server stops as if the first write of its sync had found no room.
-                let key = match self.nodes[&server].writes_being_synced().first() {
-                    Some(write) => write.key().to_string(),
-                    None => NO_PENDING_WRITE.to_owned(),
-                };
+                let writes = self.nodes[&server].writes_being_synced();
+                let key = writes.first().map(|write| write.key().to_string());
                 self.stop(server, StopReason::DiskFull { key }, Some(cause));
             }
             Action::Lie { server, trick } => self.machine(server).lie(trick),
@@ -303,7 +301,7 @@ impl World {
         node.had_state |= node.has_state();
         let result = writes.iter().try_for_each(|write| node.disk.apply_one(write));
         if let Err(DiskError::Full { key } | DiskError::Blocked { why: key }) = result {
-            self.stop(id, StopReason::DiskFull { key }, Some(cause));
+            self.stop(id, StopReason::DiskFull { key: Some(key) }, Some(cause));
             self.repairs.remove(&id);
             return;
         }

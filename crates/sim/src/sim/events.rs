@@ -210,7 +210,7 @@ impl World {
                 DiskError::Full { key } => key,
                 DiskError::Blocked { why } => why,
             };
-            return self.stop(id, StopReason::DiskFull { key }, None);
+            return self.stop(id, StopReason::DiskFull { key: Some(key) }, None);
         }
 
         // Batches become durable in order, so the last one's ticket (its sequence number) stands

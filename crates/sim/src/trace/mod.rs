@@ -101,22 +101,21 @@ pub struct Envelope {
 /// The reason why a server stopped without crashing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StopReason {
-    /// The disk had no room for this key. A server stops rather than acknowledge what it cannot
-    /// store.
-    DiskFull { key: String },
+    /// The disk had no room for this key, or filled up while nothing was being written. A server
+    /// stops rather than acknowledge what it cannot store.
+    DiskFull { key: Option<String> },
     /// The content of the disk is invalid.
     Unreadable(Unreadable),
     /// The server was shut down gracefully.
     Planned,
 }
 
-/// The `key` of a [`StopReason::DiskFull`] if the disk filled up while nothing was being written.
-pub(crate) const NO_PENDING_WRITE: &str = "the next write";
-
 impl fmt::Display for StopReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::DiskFull { key } => write!(f, "disk full: no room for '{key}'"),
+            Self::DiskFull { key } => {
+                write!(f, "disk full: no room for '{}'", key.as_deref().unwrap_or("the next write"))
+            }
             Self::Unreadable(error) => write!(f, "disk unreadable: {error}"),
             Self::Planned => f.write_str("as planned"),
         }

@@ -250,7 +250,9 @@ impl Outage {
     pub(crate) fn stopped(reason: &StopReason) -> Self {
         match reason {
             StopReason::Planned => Self::ShutDown,
-            StopReason::DiskFull { key } => Self::DiskFull { key: Some(key.to_string()) },
+            StopReason::DiskFull { key } => {
+                Self::DiskFull { key: Some(key.as_deref().unwrap_or("the next write").to_owned()) }
+            }
             StopReason::Unreadable(damage) => {
                 Self::Unreadable { key: Some(damage.key.to_string()) }
             }

@@ -15,7 +15,7 @@
 mod action;
 mod packet;
 
-use crate::trace::{Envelope, Event, EventKind, NO_PENDING_WRITE, StopReason};
+use crate::trace::{Envelope, Event, EventKind, StopReason};
 use packet::FullBlock;
 use raftbank_bank::bank::Invalid;
 use raftbank_bank::base::{
@@ -222,7 +222,7 @@ impl Frozen for StopReason {
     fn write(&self, out: &mut Vec<u8>) {
         match self {
             Self::DiskFull { key } => {
-                let key = if key == NO_PENDING_WRITE { "the next write" } else { key };
+                let key = key.as_deref().unwrap_or("the next write");
                 put(out, "disk full: no room for '{}'", &[&key]);
             }
             Self::Unreadable(error) => {

@@ -67,7 +67,7 @@ impl FailureKind {
 impl fmt::Display for FailureReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // The text of a violation begins with its invariant's name already.
-        if self.why.starts_with(self.kind.name()) {
+        if let FailureKind::Broken(_) = self.kind {
             return f.write_str(&self.why);
         }
         write!(f, "{}: {}", self.kind.name(), self.why)

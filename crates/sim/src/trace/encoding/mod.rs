@@ -32,7 +32,7 @@ mod packet;
 #[cfg(test)]
 mod tests;
 
-use super::{DiskRecord, Envelope, Event, EventId, EventKind, NO_PENDING_WRITE, StopReason};
+use super::{DiskRecord, Envelope, Event, EventId, EventKind, StopReason};
 use raftbank_bank::base::{
     AccountId, ClientId, Endpoint, Hash, Index, Membership, MessageId, ServerId, Set, Span, Term,
     Time,
@@ -229,8 +229,8 @@ impl Encode for DiskRecord {
 impl Encode for StopReason {
     fn encode(&self, out: &mut Vec<u8>) {
         match self {
-            Self::DiskFull { key } if key == NO_PENDING_WRITE => variant(out, 0, &[]),
-            Self::DiskFull { key } => variant(out, 1, &[key]),
+            Self::DiskFull { key: None } => variant(out, 0, &[]),
+            Self::DiskFull { key: Some(key) } => variant(out, 1, &[key]),
             Self::Unreadable(error) => variant(out, 2, &[&error.key]),
             Self::Planned => variant(out, 3, &[]),
         }

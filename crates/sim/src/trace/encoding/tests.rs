@@ -4,9 +4,7 @@
 
 use super::write_event;
 use crate::action::{Action, Chaos, LoadRate, Trick};
-use crate::trace::{
-    DiskRecord, Envelope, Event, EventId, EventKind, NO_PENDING_WRITE, RunDigest, StopReason,
-};
+use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, RunDigest, StopReason};
 use expect_test::expect;
 use raftbank_bank::bank::{
     Invalid, Ledger, Operation, Outcome, Refusal, Reply, Request, RequestId, Transaction, Verdict,
@@ -444,8 +442,8 @@ impl Sampler {
             EventKind::Timer(self.endpoint()),
             EventKind::Persisted(self.server(), self.records()),
             EventKind::Crashed { server: self.server(), kept: self.records(), lost: self.number() },
-            stopped(StopReason::DiskFull { key: self.key() }),
-            stopped(StopReason::DiskFull { key: NO_PENDING_WRITE.into() }),
+            stopped(StopReason::DiskFull { key: Some(self.key()) }),
+            stopped(StopReason::DiskFull { key: None }),
             stopped(StopReason::Unreadable(Unreadable { key: self.key(), why: "why".into() })),
             stopped(StopReason::Planned),
         ];
