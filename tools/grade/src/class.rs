@@ -50,7 +50,7 @@ impl Class {
         let first = self.links.len();
         for (submission, found) in reading.found {
             let Found { line, link, cells, is_quoted, unread_attachments, .. } = found;
-            let added = self.push(&format!("{source}:{line}"), link.map_err(|why| why.to_string()));
+            let added = self.push(source, Some(line), link.map_err(|why| why.to_string()));
             // Without a sender, there is nobody whom a quoted link could be mistaken for.
             added.is_quoted = is_quoted && !cells.is_empty();
             added.row.cells = cells;
@@ -76,12 +76,12 @@ impl Class {
 
     /// Adds exactly one row, for the first link in a text.
     pub fn add_link(&mut self, source: &str, link: &str) {
-        self.push(source, read::first_link(link).map_err(|why| why.to_string()));
+        self.push(source, None, read::first_link(link).map_err(|why| why.to_string()));
     }
 
     /// Adds a row for a source that could not be read, so that no work goes missing.
     pub fn add_unreadable(&mut self, source: &str, why: &str) {
-        self.push(source, Err(why.to_owned()));
+        self.push(source, None, Err(why.to_owned()));
     }
 
     /// Returns the lessons of the course for whose texts grading is waiting.
@@ -183,7 +183,12 @@ impl Class {
     }
 
     /// Adds a link as a submission of its own.
-    fn push(&mut self, source: &str, link: Result<Link, String>) -> &mut LinkRow {
+    fn push(
+        &mut self,
+        source: &str,
+        line: Option<usize>,
+        link: Result<Link, String>,
+    ) -> &mut LinkRow {
         let position = self.links.len();
         let state = match &link {
             Ok(_) => {
@@ -192,7 +197,7 @@ impl Class {
             }
             Err(why) => State::Unreadable(one_line(why)),
         };
-        let row = Row::new(source, state);
+        let row = Row::new(source, line, state);
         self.links.push(LinkRow {
             row,
             link: link.ok(),

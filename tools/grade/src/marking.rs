@@ -1,7 +1,7 @@
 //! Grades the lessons of one link, in slices.
 
 use crate::lessons::{Lessons, Pending};
-use crate::row::one_line;
+use crate::row::{LessonOrigin, one_line};
 use crate::task::Task;
 use crate::work::{Contents, Lesson, Rejected, Work};
 use crate::{Entry, GradeError, GradedLesson, Verdict};
@@ -87,11 +87,12 @@ impl Marking {
         };
         let name = one_line(&task.name());
         let title = one_line(&task.title);
+        let origin = task.entry.map_or(LessonOrigin::Outside, |_| LessonOrigin::Course);
 
         // The answers are checked first, because a lesson that counts for nothing needs no replay.
         let answers = match self.answers(work, task, &name) {
             Ok(answers) => answers,
-            Err(why) => return Ok((unreadable(name, title, &why), played.cost)),
+            Err(why) => return Ok((unreadable(name, title, origin, &why), played.cost)),
         };
 
         // The solution is replayed, so that the verdict does not depend on what the link claims.
@@ -114,7 +115,7 @@ impl Marking {
         let verdict = match verdict {
             Ok(Verdict::NotSolved(why)) => Verdict::NotSolved(one_line(&why)),
             Ok(verdict) => verdict,
-            Err(why) => return Ok((unreadable(name, title, &why), cost)),
+            Err(why) => return Ok((unreadable(name, title, origin, &why), cost)),
         };
         let quiz = task.quiz.clone();
         Ok((
@@ -123,6 +124,7 @@ impl Marking {
                 title,
                 marks: quiz.marks(&answers),
                 verdict,
+                origin,
                 older_engine,
                 outline: task.outline,
                 quiz,
@@ -153,18 +155,25 @@ impl Marking {
 
 /// Reports a lesson that was not played. Only one of the course then has a name.
 pub(crate) fn unreadable_entry(entry: Option<&Entry>, why: &dyn Display) -> GradedLesson {
-    let unknown = (GradedLesson::UNKNOWN, "Unknown lesson");
-    let (name, title) = entry.map_or(unknown, |entry| (entry.name, entry.title));
-    unreadable(name.to_owned(), title.to_owned(), why)
+    let unknown = (GradedLesson::UNKNOWN, "Unknown lesson", LessonOrigin::Unknown);
+    let (name, title, origin) =
+        entry.map_or(unknown, |entry| (entry.name, entry.title, LessonOrigin::Course));
+    unreadable(name.to_owned(), title.to_owned(), origin, why)
 }
 
-fn unreadable(name: String, title: String, why: &dyn Display) -> GradedLesson {
+fn unreadable(
+    name: String,
+    title: String,
+    origin: LessonOrigin,
+    why: &dyn Display,
+) -> GradedLesson {
     let verdict = Verdict::Unreadable(one_line(&why.to_string()));
     GradedLesson {
         name,
         title,
         marks: Vec::new(),
         verdict,
+        origin,
         older_engine: None,
         outline: None,
         quiz: Arc::default(),

@@ -45,10 +45,10 @@ impl<'a> Origin<'a> {
         let mut rest = Vec::new();
         if account.is_none() && !senders.iter().any(|sender| sender.is_students) {
             let other_cells = cells(row).map(|(_, cell)| cell).filter(|cell| !cell.contains('@'));
-            let addresses = row.file().split(SEPARATORS).filter(|name| name.contains('@'));
+            let addresses = row.file.split(SEPARATORS).filter(|name| name.contains('@'));
             rest.push(names::key(&row.name));
             rest.extend(
-                other_cells.chain(addresses).chain(numbers(row.file())).map(str::to_lowercase),
+                other_cells.chain(addresses).chain(numbers(&row.file)).map(str::to_lowercase),
             );
         }
         Self { account, identifiers, rest }

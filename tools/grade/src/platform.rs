@@ -59,7 +59,7 @@ struct CanvasName<'a> {
 pub(crate) fn accounts(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
     let mut listings: BTreeMap<&str, Listing> = BTreeMap::new();
     for link in links {
-        for (parent, name) in names_in(link.row.file()) {
+        for (parent, name) in names_in(&link.row.file) {
             let students = listings.entry(parent).or_default().entry(name).or_default();
             students.extend(Some(&*link.row.name).filter(|student| !student.is_empty()));
         }
@@ -77,7 +77,7 @@ pub(crate) fn accounts(links: &[LinkRow]) -> Vec<Option<Folder<'_>>> {
         }
     }
     let accounts = links.iter().map(|link| {
-        let in_path = names_in(link.row.file()).find_map(|place| folders.get(&place).copied());
+        let in_path = names_in(&link.row.file).find_map(|place| folders.get(&place).copied());
         in_path.or_else(|| of_worksheet(&link.row))
     });
     accounts.collect()
@@ -112,7 +112,7 @@ fn of_worksheet(row: &Row) -> Option<Folder<'_>> {
         Some((_, name)) => (name, AccountKind::Named),
         None => (identifier, AccountKind::Unnamed),
     };
-    Some(Folder { parent: row.file(), owner, account: Some(Account { id, kind }) })
+    Some(Folder { parent: &row.file, owner, account: Some(Account { id, kind }) })
 }
 
 fn of_blackboard<'a>(listing: &Listing<'a>) -> Vec<Entry<'a>> {

@@ -24,6 +24,8 @@ pub struct Row {
     /// Remarks that compare this row with others, such as "same link as links.txt:3".
     pub notes: Vec<String>,
     pub state: State,
+    /// The source without the number of its line.
+    pub(crate) file: String,
     /// The notes in a few words each, without paths.
     pub(crate) short_notes: Vec<String>,
     /// The name of the student's folder that it came from.
@@ -54,6 +56,7 @@ pub struct GradedLesson {
     /// A mark for each question.
     pub marks: Vec<Mark>,
     pub verdict: Verdict,
+    pub(crate) origin: LessonOrigin,
     /// The engine revision on which the challenge was solved, unless that is today's.
     pub(crate) older_engine: Option<Revision>,
     /// The digest that the wordings of a teacher's lesson share.
@@ -61,6 +64,16 @@ pub struct GradedLesson {
     pub(crate) quiz: Arc<Quiz>,
     /// The answer behind each mark.
     pub(crate) answers: Vec<Option<FirstAnswer>>,
+}
+
+/// Where a lesson's text comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LessonOrigin {
+    Course,
+    /// A teacher or a student wrote it.
+    Outside,
+    /// The lesson could not be identified.
+    Unknown,
 }
 
 /// The identity under which a lesson counts once.
@@ -92,9 +105,11 @@ pub(crate) struct Totals {
 }
 
 impl Row {
-    pub(crate) fn new(source: &str, state: State) -> Self {
+    pub(crate) fn new(file: &str, line: Option<usize>, state: State) -> Self {
+        let line = line.map_or_default(|line| format!(":{line}"));
         Self {
-            source: one_line(source),
+            source: one_line(&format!("{file}{line}")),
+            file: one_line(file),
             name: String::new(),
             cells: Vec::new(),
             notes: Vec::new(),
@@ -104,13 +119,6 @@ impl Row {
             account: None,
             together: None,
         }
-    }
-
-    /// Returns the source without the number of its line.
-    pub(crate) fn file(&self) -> &str {
-        let numbered =
-            self.source.rsplit_once(':').filter(|(_, line)| line.parse::<usize>().is_ok());
-        numbered.map_or(&self.source, |(file, _)| file)
     }
 
     pub(crate) fn sender(&self) -> Option<&str> {
@@ -179,11 +187,12 @@ impl Row {
     pub(crate) fn lesson_cell(&self) -> String {
         let read = self.lessons().iter().filter(|lesson| lesson.is_read());
         let all = count(read.clone().count(), "lesson");
-        match (self.lessons(), read.filter(|lesson| lesson.name.starts_with('[')).count()) {
+        let outside = read.filter(|lesson| lesson.origin == LessonOrigin::Outside).count();
+        match (self.lessons(), outside) {
             ([], _) => String::new(),
             ([only], _) => only.name.clone(),
             (_, 0) => all,
-            (_, foreign) => format!("{all}, {foreign} from outside the course"),
+            _ => format!("{all}, {outside} from outside the course"),
         }
     }
 }
@@ -194,7 +203,7 @@ impl GradedLesson {
 
     /// Returns the title of a lesson of the course, and the [name](Self::name) of any other.
     pub fn label(&self) -> &str {
-        if self.name.starts_with('[') { &self.name } else { &self.title }
+        if self.origin == LessonOrigin::Outside { &self.name } else { &self.title }
     }
 
     /// Describes the marks and the verdict in one line.

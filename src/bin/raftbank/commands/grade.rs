@@ -50,6 +50,8 @@ pub(super) fn main(arguments: &Arguments) -> ExitCode {
         progress.update(done as f64 / all as f64);
     }
 
+    let rows = class.rows();
+
     // With CSV, the caveat goes to standard error, to keep it out of the spreadsheet.
     if arguments.csv {
         let csv = class.csv();
@@ -59,12 +61,11 @@ pub(super) fn main(arguments: &Arguments) -> ExitCode {
         terminal::print(&csv);
         errln!("{CAVEAT}");
     } else {
-        print(class.table());
+        print(class.table(), rows.iter().any(|row| !row.notes.is_empty()));
         class.questions().iter().filter(|tally| tally.missed() > 0).for_each(print_question);
         outln!("\n{CAVEAT}");
     }
     class.remarks().iter().for_each(|remark| errln!("{remark}"));
-    let rows = class.rows();
     let unread = rows.iter().filter(|row| !row.is_fully_read()).count();
     if unread > 0 {
         errln!("{unread} of {} could not be read.", rows.len());
@@ -120,9 +121,8 @@ fn add_file(class: &mut Class, path: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn print(mut table: Table) {
+fn print(mut table: Table, has_notes: bool) {
     // The name leads, and the path moves to the end, where only the notes follow it.
-    let has_notes = table.heading.last().is_some_and(|heading| heading.starts_with("notes"));
     let path_column = table.heading.len() - 1 - usize::from(has_notes);
     for line in std::iter::once(&mut table.heading).chain(&mut table.cells) {
         line[..=path_column].rotate_left(1);
