@@ -34,8 +34,7 @@ pub(super) fn lines(log: &Log, lines: &[u32], limits: Limits) -> String {
 
 /// Formats `mark`, the place of a line and its content, which is cut to the room that it has.
 fn quote(log: &Log, mark: char, line: u32, content: &str, limits: Limits) -> String {
-    let place = place(log, line);
-    let label = format!("{mark} {:>7}  ", place.strip_prefix("line ").unwrap_or(&place));
+    let label = format!("{mark} {:>7}  ", short_place(log, line));
     let room = COLUMNS.saturating_sub(label.len() + 1).max(LINE_SHOWN_MIN);
     let shown: String =
         content.chars().take(if limits == FULL { LINE_SHOWN } else { room }).collect();
@@ -45,8 +44,14 @@ fn quote(log: &Log, mark: char, line: u32, content: &str, limits: Limits) -> Str
 
 /// Returns `etcd-1.log:214`, or `line 214` if there is one file.
 pub(super) fn place(log: &Log, line: u32) -> String {
+    let has_file = log.files().len() > 1 && log.locate(line).is_some();
+    format!("{}{}", if has_file { "" } else { "line " }, short_place(log, line))
+}
+
+/// Returns `etcd-1.log:214`, or `214` if there is one file.
+fn short_place(log: &Log, line: u32) -> String {
     match log.locate(line) {
         Some((file, line)) if log.files().len() > 1 => format!("{}:{line}", file.name),
-        located => format!("line {}", located.map_or(line, |(_, line)| line)),
+        located => located.map_or(line, |(_, line)| line).to_string(),
     }
 }
