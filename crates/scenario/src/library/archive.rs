@@ -4,47 +4,6 @@
 use super::registry::lessons;
 use super::{Chapter, Entry};
 
-/// The lesson groups of the first release. The current course uses [`Chapter`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Group {
-    /// Normal operation.
-    Basics,
-    /// Server and disk failures.
-    Failures,
-    /// Network failures.
-    Partitions,
-    /// Maintenance of a cluster.
-    Operations,
-    /// Runs with one rule switched off.
-    RulesOff,
-    /// Tasks for the reader.
-    Challenges,
-}
-
-impl Group {
-    /// All groups, in reading order.
-    pub const ALL: [Self; 6] = [
-        Self::Basics,
-        Self::Failures,
-        Self::Partitions,
-        Self::Operations,
-        Self::RulesOff,
-        Self::Challenges,
-    ];
-
-    /// Returns the group's display name.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Basics => "Basics",
-            Self::Failures => "Failures",
-            Self::Partitions => "Partitions",
-            Self::Operations => "Operations",
-            Self::RulesOff => "Rules off",
-            Self::Challenges => "Challenges",
-        }
-    }
-}
-
 /// The archived lessons. A row is `"name": title, summary, search keywords;`, and the line above a
 /// group of rows names their chapter and folder.
 pub(super) const ARCHIVE: &[Entry] = lessons! {

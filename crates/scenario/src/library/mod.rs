@@ -8,7 +8,6 @@ mod archive;
 mod core_path;
 mod registry;
 
-pub use archive::Group;
 pub use core_path::core_path;
 pub use registry::LIBRARY;
 
