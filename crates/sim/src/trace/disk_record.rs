@@ -3,6 +3,7 @@
 //! The checkers build their copy of each disk from these [`DiskRecord`]s. The small structs here
 //! read only the fields that they need, without the server's own decoding.
 
+use crate::action::Action;
 use raftbank_bank::base::{Hash, Index, ServerId, Term};
 use raftbank_bank::disk::Write;
 use raftbank_bank::disk::layout::ServerKey;
@@ -84,6 +85,15 @@ impl DiskRecord {
         match key {
             ServerKey::Block(height) => Some(Self::Removed(height)),
             ServerKey::State | ServerKey::Snapshot | ServerKey::Change => None,
+        }
+    }
+
+    /// Returns the server and the index of the block that an action writes to a disk, if any.
+    pub(crate) fn forged_block(action: &Action) -> Option<(ServerId, Index)> {
+        let Action::Edit { server, key, value: Some(value) } = action else { return None };
+        match Self::read(key.parse().ok()?, value)? {
+            Self::Block { height, .. } => Some((*server, height)),
+            _ => None,
         }
     }
 

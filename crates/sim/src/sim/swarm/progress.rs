@@ -140,11 +140,9 @@ impl ProgressChecks {
             Action::TransferLeadership { .. } => {
                 world.leaders().map(Server::id).for_each(restart_timer);
             }
-            Action::Edit { server, ref key, value: Some(ref value) } => {
-                let record = key.parse().ok().and_then(|key| DiskRecord::read(key, value));
-                let is_block = matches!(record, Some(DiskRecord::Block { .. }));
-                self.servers.entry(server).or_default().is_forged |= is_block;
-                self.has_forgery |= is_block;
+            _ if let Some((server, _)) = DiskRecord::forged_block(action) => {
+                self.servers.entry(server).or_default().is_forged = true;
+                self.has_forgery = true;
             }
             _ => {}
         }

@@ -212,12 +212,7 @@ impl Observer {
                     self.server(server).acknowledged = Index::ZERO;
                 }
             }
-            Action::Edit { server, ref key, value: Some(ref value) } => {
-                let record = key.parse().ok().and_then(|key| DiskRecord::read(key, value));
-                if let Some(DiskRecord::Block { height, .. }) = record {
-                    self.forged.insert((server, height));
-                }
-            }
+            Action::Edit { .. } => self.forged.extend(DiskRecord::forged_block(action)),
             Action::Repair { server } => self.forged.retain(|(id, _)| *id != server),
             Action::Lie { server, trick: Some(_) } => {
                 self.mark(LeaderLies, self.servers[&server].leadership.is_some());
