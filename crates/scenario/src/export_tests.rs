@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::{Player, Scenario, parse_action, play_exactly};
-use raftbank_bank::base::{AccountId, Rules, Span};
+use raftbank_bank::base::{AccountId, Revision, Rules, Span};
 use raftbank_bank::channel::Settings;
 use raftbank_sim::sim::run::LATEST;
 use raftbank_sim::sim::swarm;
@@ -109,7 +109,7 @@ fn random_runs_play_to_the_same_events() {
 }
 
 fn digest(simulation: &Simulation) -> raftbank_bank::base::Hash {
-    let mut digest = RunDigest::new();
+    let mut digest = RunDigest::for_revision(Revision::CURRENT);
     simulation.trace().after(EventId(0)).for_each(|event| digest.add(event));
     digest.finish()
 }

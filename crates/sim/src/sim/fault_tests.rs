@@ -4,7 +4,7 @@ use super::pause::MAX_WAITING;
 use super::{ActError, Action, Config, Disks, RATE_FASTEST, RATE_SLOWEST, Simulation};
 use crate::trace::{EventKind, RunDigest};
 use raftbank_bank::bank::Operation;
-use raftbank_bank::base::{AccountId, ClientId, Endpoint, ServerId, Span, Time};
+use raftbank_bank::base::{AccountId, ClientId, Endpoint, Revision, ServerId, Span, Time};
 use raftbank_bank::channel::{DropReason, LinkSettings};
 use raftbank_bank::server::Fact;
 
@@ -234,7 +234,7 @@ fn every_fault_replays_to_the_same_events() {
     let mut replay = simulation.to_run().replay().expect("the replay starts");
     while !replay.advance(100).expect("every action is possible again") {}
     let digest = |simulation: &Simulation| {
-        let mut digest = RunDigest::new();
+        let mut digest = RunDigest::for_revision(Revision::CURRENT);
         simulation.trace().iter().for_each(|event| digest.add(event));
         digest.finish()
     };

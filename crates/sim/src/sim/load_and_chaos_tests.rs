@@ -6,7 +6,7 @@ use super::{Action, Chaos, Config, Disks, LoadRate, Run, Simulation, TRUE_RATE};
 use crate::trace::{EventKind, RunDigest};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::random::stream;
-use raftbank_bank::base::{Endpoint, MAX_CLIENTS, MAX_SERVERS, ServerId, Span, Time};
+use raftbank_bank::base::{Endpoint, MAX_CLIENTS, MAX_SERVERS, Revision, ServerId, Span, Time};
 use raftbank_bank::client;
 use rand::RngExt;
 use std::collections::BTreeMap;
@@ -234,7 +234,7 @@ fn a_run_with_load_and_chaos_replays_exactly() {
         let again = replay.into_simulation();
         assert_eq!(again.trace().last_id(), live.trace().last_id(), "seed {seed}");
         let digest = |simulation: &Simulation| {
-            let mut digest = RunDigest::new();
+            let mut digest = RunDigest::for_revision(Revision::CURRENT);
             simulation.trace().iter().for_each(|event| digest.add(event));
             digest.finish()
         };

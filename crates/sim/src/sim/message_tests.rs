@@ -2,7 +2,7 @@
 
 use super::{ActError, Action, Config, Disks, Flight, Simulation};
 use crate::trace::{EventKind, RunDigest};
-use raftbank_bank::base::{Endpoint, MessageId, ServerId, Span, Time};
+use raftbank_bank::base::{Endpoint, MessageId, Revision, ServerId, Span, Time};
 use raftbank_bank::channel::{DELAY_LONGEST, DELAY_SHORTEST};
 use raftbank_bank::server::PacketKind;
 
@@ -166,7 +166,7 @@ fn actions_on_messages_replay_to_the_same_events() {
     let mut replay = simulation.to_run().replay().expect("the replay starts");
     while !replay.advance(100).expect("every action is possible again") {}
     let digest = |simulation: &Simulation| {
-        let mut digest = RunDigest::new();
+        let mut digest = RunDigest::for_revision(Revision::CURRENT);
         simulation.trace().iter().for_each(|event| digest.add(event));
         digest.finish()
     };

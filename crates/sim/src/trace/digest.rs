@@ -11,7 +11,7 @@ const FIRST_DATA_REVISION: Revision = Revision(3);
 
 /// A running SHA-256 over events. Two runs with the same digest had the same events in the same
 /// order at the same times, whatever machine they ran on.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct RunDigest {
     digest: Digest,
     hashes_data: bool,
@@ -20,15 +20,10 @@ pub struct RunDigest {
 }
 
 impl RunDigest {
-    /// Creates an empty digest that hashes events as the seals of revisions 0 to 2 do: by their
-    /// text in release 0.2.0. Use [`RunDigest::for_revision`] to match the seal of any run.
-    pub fn new() -> Self {
-        Self::default()
-    }
-
     /// Creates an empty digest that hashes events as the seals of this engine revision do.
     pub fn for_revision(revision: Revision) -> Self {
-        Self { hashes_data: revision >= FIRST_DATA_REVISION, ..Self::default() }
+        let hashes_data = revision >= FIRST_DATA_REVISION;
+        Self { digest: Digest::default(), hashes_data, buffer: Vec::new() }
     }
 
     pub fn add(&mut self, event: &Event) {

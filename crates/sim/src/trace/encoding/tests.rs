@@ -78,9 +78,6 @@ fn both_encodings_are_pinned() {
         .assert_eq(&digest(Revision(2), &events).to_string());
     expect!["8c3af728fabfe40dfbf8170ba5567af16139a1ebad3d3f37baf087b085589366"]
         .assert_eq(&digest(Revision(3), &events).to_string());
-    let mut released = RunDigest::new();
-    events.iter().for_each(|event| released.add(event));
-    assert_eq!(released.finish(), digest(Revision(2), &events));
 }
 
 fn digest(revision: Revision, events: &[Event]) -> Hash {
