@@ -1,12 +1,12 @@
 //! Tests on the paper's figures and on typical exam questions.
 
 use super::{logs, server};
-use crate::{Logs, Occurrence, Repair, RepairError, Reply, Safety, words};
+use crate::{Election, Layout, Logs, Occurrence, Repair, RepairError, Reply, Safety, words};
 use raftbank_raft::Position;
 use raftbank_raft::base::{Index, Term};
 
 fn answers(logs: &Logs) -> (String, u64) {
-    (words::names_in(logs.layout(), &logs.electable()), Safety::of(logs).unwrap().index().0)
+    (words::names(logs.layout(), &logs.electable()), Safety::of(logs).unwrap().index().0)
 }
 
 #[test]
@@ -23,9 +23,9 @@ fn the_figures_of_the_paper() {
 #[test]
 fn a_longer_log_loses_to_a_newer_term() {
     let logs = logs("1 1 2 3 3; 1 1 2 3; 1 1 2 2 2 2 2; 1 1 2 2 2 2; 1 1");
-    assert_eq!(words::tally(&logs, server(4)), "S4 gets 2 votes. It needs 3.");
+    assert_eq!(words::tally(&Election::new(&logs, &[]), server(4)), "S4 gets 2 votes. It needs 3.");
     assert_eq!(
-        words::votes(&logs, server(4)),
+        words::votes(&Election::new(&logs, &[]), server(4)),
         "S4 and S5 vote for S4. S1 and S2 refuse, because S4’s last entry has an older term. S3 \
          refuses, because S4’s log ends in the same term, but is shorter."
     );
@@ -87,7 +87,10 @@ fn figure_8_without_its_last_entry_needs_a_later_election() {
     let Occurrence::OnlyLater(why, history) = Occurrence::of(&logs("1 2; 1 2; 1 2; 1; 1 3")) else {
         panic!("S5 needs the vote of a server that gets entry 2 afterwards");
     };
-    assert!(words::violation(&why).ends_with("It got at most 2 votes, and needed 3."));
+    assert!(
+        words::violation(&Layout::default(), &why)
+            .ends_with("It got at most 2 votes, and needed 3.")
+    );
     assert_eq!(history.last().map(|round| (round.term, round.appended)), Some((Term(4), 0)));
 }
 

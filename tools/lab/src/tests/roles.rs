@@ -142,7 +142,7 @@ fn answers_use_the_typed_names_and_indexes() {
     let repair = Repair::with_backup(&logs, server(1), server(2), Backup::Fast).unwrap();
     assert_eq!(words::rejections(&repair), "(b) rejects 1 message before it accepts one.");
     assert_eq!(
-        words::reply_with(&repair, &repair.exchanges[0], Backup::Fast),
+        words::reply(&repair, &repair.exchanges[0], Backup::Fast),
         "(b) rejects it: its entry 33 has term 2, which begins at index 31. leader lowers nextIndex to 31."
     );
     assert_eq!(

@@ -3,7 +3,7 @@
 //! An exercise may leave some logs unknown. A [`Commit`] therefore has two limits: the index that
 //! is `certain`, and the one that is `possible` at best.
 
-use super::{entry_in, names_in, no_answer_in};
+use super::{names, no_answer};
 use crate::{Commit, CommitError, Logs, last};
 use raftbank_raft::base::{ServerId, Term};
 
@@ -32,8 +32,8 @@ pub fn commit_reason(logs: &Logs, commit: &Commit) -> String {
         None => format!("None of its entries is in {majority} {known}logs."),
         Some(entry) => format!(
             "Its last entry in at least {majority} {known}logs is {}, on {}.",
-            entry_in(layout, entry),
-            names_in(layout, &logs.holders(entry))
+            super::entry(layout, entry),
+            names(layout, &logs.holders(entry))
         ),
     };
 
@@ -56,7 +56,7 @@ pub fn commit_reason(logs: &Logs, commit: &Commit) -> String {
             logs.current_term()
         );
     } else if commit.possible != commit.certain {
-        let entry = entry_in(layout, last(&logs[commit.leader]));
+        let entry = super::entry(layout, last(&logs[commit.leader]));
         text += &format!(" The unknown logs may hold more of its entries, which end with {entry}.");
     }
     text
@@ -66,7 +66,7 @@ pub fn commit_reason(logs: &Logs, commit: &Commit) -> String {
 pub fn no_commit(logs: &Logs, leader: ServerId, term: Option<Term>, why: &CommitError) -> String {
     let term = term.map_or(String::new(), |term| format!(" term {term}"));
     match why {
-        CommitError::Inconsistent(why) => no_answer_in(logs.layout(), why),
+        CommitError::Inconsistent(why) => no_answer(logs.layout(), why),
         CommitError::NotElectable => {
             let size = logs.cluster_size();
             format!("{} cannot lead{term}: {why} in a cluster of {size}.", logs.name(leader))

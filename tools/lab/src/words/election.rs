@@ -1,14 +1,14 @@
 //! Sentences on who can win an election.
 
-use super::names_in;
-use crate::{Comparison, Election, Logs};
+use super::names;
+use crate::{Comparison, Election};
 use raftbank_raft::base::ServerId;
 use raftbank_text::{count, plural};
 use std::cmp::Ordering;
 
 /// Gives the short answer to "Who can win the next election?".
 pub fn election_verdict(election: &Election) -> String {
-    let names = |servers: &[ServerId]| names_in(election.logs.layout(), servers);
+    let names = |servers: &[ServerId]| names(election.logs.layout(), servers);
     let (winners, undecided) = (election.winners(), election.undecided());
     let certain = (!winners.is_empty()).then(|| format!("{} can win.", names(&winners)));
     let open = (!undecided.is_empty())
@@ -25,11 +25,7 @@ pub fn election_verdict(election: &Election) -> String {
 }
 
 /// Summarizes an election, as in `S4 gets 2 votes. It needs 3.`
-pub fn tally(logs: &Logs, candidate: ServerId) -> String {
-    election_tally(&Election::new(logs, &[]), candidate)
-}
-
-pub fn election_tally(election: &Election, candidate: ServerId) -> String {
+pub fn tally(election: &Election, candidate: ServerId) -> String {
     let (name, needed) = (election.logs.name(candidate), election.logs.majority());
     let known = election.voters(candidate).len();
     match election.unknown_voters().len() {
@@ -40,12 +36,8 @@ pub fn election_tally(election: &Election, candidate: ServerId) -> String {
 }
 
 /// Names the servers that vote for a candidate, and explains why the others refuse.
-pub fn votes(logs: &Logs, candidate: ServerId) -> String {
-    election_votes(&Election::new(logs, &[]), candidate)
-}
-
-pub fn election_votes(election: &Election, candidate: ServerId) -> String {
-    let names = |servers: &[ServerId]| names_in(election.logs.layout(), servers);
+pub fn votes(election: &Election, candidate: ServerId) -> String {
+    let names = |servers: &[ServerId]| names(election.logs.layout(), servers);
     let (name, unknown) = (election.logs.name(candidate), election.unknown_voters());
     let mut sentences = vec![match election.voters(candidate).as_slice() {
         [] => return "A server that is down neither votes nor starts an election.".to_owned(),

@@ -12,11 +12,9 @@ mod safety;
 
 pub use append::{delivery_reason, delivery_verdict};
 pub use commit::{commit_reason, commit_verdict, no_commit};
-pub use election::{election_tally, election_verdict, election_votes, tally, votes};
-pub use occurrence::{
-    no_answer, no_answer_in, reason, reasons, round, size_caveat, verdict, violation, violation_in,
-};
-pub use repair::{no_repair, rejections, reply, reply_with, request};
+pub use election::{election_verdict, tally, votes};
+pub use occurrence::{no_answer, reasons, round, size_caveat, verdict, violation};
+pub use repair::{no_repair, rejections, reply, request};
 pub use safety::{fate, outlook, safe_entries};
 
 use crate::{Layout, Logs, Notation, Table};
@@ -25,30 +23,18 @@ use raftbank_raft::base::{ServerId, Term};
 use raftbank_text::{count, count_irregular, list, list_or_nobody, plural};
 
 /// Formats an entry, as in `t2 at index 3`.
-pub fn entry(entry: Position) -> String {
-    entry_in(&Layout::default(), entry)
-}
-
-pub(crate) fn entry_in(layout: &Layout, entry: Position) -> String {
+pub(crate) fn entry(layout: &Layout, entry: Position) -> String {
     format!("t{} at index {}", entry.term, layout.index(entry.index))
 }
 
 /// Formats a run of entries, as in `t2 at index 3–5`.
-pub fn stretch(entries: [Position; 2]) -> String {
-    stretch_in(&Layout::default(), entries)
-}
-
-pub fn stretch_in(layout: &Layout, [first, last]: [Position; 2]) -> String {
-    let start = entry_in(layout, first);
+pub fn stretch(layout: &Layout, [first, last]: [Position; 2]) -> String {
+    let start = entry(layout, first);
     if first == last { start } else { format!("{start}–{}", layout.index(last.index)) }
 }
 
 /// Lists servers, as in `S1, S2 and S3`, or gives `nobody`.
-pub fn names(servers: &[ServerId]) -> String {
-    names_in(&Layout::default(), servers)
-}
-
-pub fn names_in(layout: &Layout, servers: &[ServerId]) -> String {
+pub fn names(layout: &Layout, servers: &[ServerId]) -> String {
     list_or_nobody(servers.iter().map(|server| layout.name(*server)))
 }
 
@@ -70,7 +56,7 @@ pub fn cluster(logs: &Logs) -> String {
     if !unknown.is_empty() {
         let logs = plural(unknown.len(), "log", "logs");
         let are = plural(unknown.len(), "is", "are");
-        let names = names_in(layout, &unknown);
+        let names = names(layout, &unknown);
         text += &format!(" The {logs} of {names} {are} unknown, with no higher term.");
     }
     if layout.has_earlier_entries() {

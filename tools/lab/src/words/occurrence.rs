@@ -4,19 +4,15 @@
 //! from them. A function whose name ends in `_in` uses the server names and the indexes of the
 //! exercise's [`Layout`].
 
-use super::{entry_count, entry_in, names_in};
+use super::{entry_count, names};
 use crate::{Layout, Logs, Occurrence, Round, Violation};
 use raftbank_raft::base::{Index, ServerId, Term};
 use raftbank_text::{count, plural};
 use std::collections::BTreeMap;
 
 /// Explains why a question that relies on Log Matching has no answer.
-pub fn no_answer(why: &Violation) -> String {
-    no_answer_in(&Layout::default(), why)
-}
-
-pub fn no_answer_in(layout: &Layout, why: &Violation) -> String {
-    let why = violation_in(layout, why);
+pub fn no_answer(layout: &Layout, why: &Violation) -> String {
+    let why = violation(layout, why);
     format!("This question has no answer, because these logs cannot occur. {why}")
 }
 
@@ -34,16 +30,11 @@ pub fn verdict(occurrence: &Occurrence) -> String {
     verdict.to_owned()
 }
 
-/// Gives the first reason for an answer to "Can these logs occur?".
-pub fn reason(occurrence: &Occurrence) -> String {
-    reason_in(&Layout::default(), occurrence)
-}
-
 /// Gives every reason for an answer about these logs: one for each violation.
 pub fn reasons(logs: &Logs, occurrence: &Occurrence) -> Vec<String> {
     let (layout, violations) = (logs.layout(), occurrence.violations(logs));
-    let others = violations.iter().skip(1).map(|violation| violation_in(layout, violation));
-    [reason_in(layout, occurrence)].into_iter().chain(others).collect()
+    let others = violations.iter().skip(1).map(|why| violation(layout, why));
+    [reason(layout, occurrence)].into_iter().chain(others).collect()
 }
 
 /// Says that an answer depends on the cluster's size. `larger` is the result of
@@ -55,7 +46,8 @@ pub fn size_caveat(logs: &Logs, larger: usize) -> String {
     )
 }
 
-fn reason_in(layout: &Layout, occurrence: &Occurrence) -> String {
+/// Gives the first reason for an answer to "Can these logs occur?".
+fn reason(layout: &Layout, occurrence: &Occurrence) -> String {
     match occurrence {
         Occurrence::Possible(history) if history.is_empty() => {
             "Every cluster starts with empty logs.".to_owned()
@@ -63,38 +55,34 @@ fn reason_in(layout: &Layout, occurrence: &Occurrence) -> String {
         Occurrence::Possible(_) => "Here is one history that ends with these logs.".to_owned(),
         Occurrence::OnlyLater(why, _) => format!(
             "{} A later leader could have copied old entries without adding one, as in this history.",
-            violation_in(layout, why)
+            violation(layout, why)
         ),
-        Occurrence::Impossible(why) => violation_in(layout, why),
+        Occurrence::Impossible(why) => violation(layout, why),
         Occurrence::Unknown => {
             "It found neither a history nor a proof that there is none.".to_owned()
         }
     }
 }
 
-pub fn violation(violation: &Violation) -> String {
-    violation_in(&Layout::default(), violation)
-}
-
-pub fn violation_in(layout: &Layout, violation: &Violation) -> String {
+pub fn violation(layout: &Layout, violation: &Violation) -> String {
     let why = match *violation {
         Violation::FallingTerm { server, entry, before } => format!(
             "{} has {} after t{before}. A leader’s term is never below a term in its log.",
             layout.name(server),
-            entry_in(layout, entry)
+            super::entry(layout, entry)
         ),
         // Two logs can differ in the shared entry itself only by its command.
         Violation::LogMatching { servers, entry, differ_at } if differ_at == entry.index => {
             format!(
                 "{} have different commands in {}. A term’s leader writes only one entry at an index.",
-                names_in(layout, &servers),
-                entry_in(layout, entry)
+                names(layout, &servers),
+                super::entry(layout, entry)
             )
         }
         Violation::LogMatching { servers, entry, differ_at } => format!(
             "{} both have {}, so their logs must agree up to there. They differ at index {}.",
-            names_in(layout, &servers),
-            entry_in(layout, entry),
+            names(layout, &servers),
+            super::entry(layout, entry),
             layout.index(differ_at)
         ),
         Violation::TwoLeaders { servers, first_entries } => {
@@ -110,7 +98,7 @@ pub fn violation_in(layout: &Layout, violation: &Violation) -> String {
             let log = match last.term {
                 Term(0) if layout.has_earlier_entries() => "none of the entries shown".to_owned(),
                 Term(0) => "an empty log".to_owned(),
-                _ => format!("a log that ended with {}", entry_in(layout, last)),
+                _ => format!("a log that ended with {}", super::entry(layout, last)),
             };
             format!(
                 "the leader of term {term} started with {log}. In any history up to term {until}, \
@@ -124,7 +112,7 @@ pub fn violation_in(layout: &Layout, violation: &Violation) -> String {
 
 pub fn round(round: &Round) -> String {
     let Round { term, leader, voters, appended, copies, after } = round;
-    let names = |servers: &[ServerId]| names_in(after.layout(), servers);
+    let names = |servers: &[ServerId]| names(after.layout(), servers);
     let others: Vec<_> = voters.iter().copied().filter(|voter| voter != leader).collect();
     let votes = match others.len() {
         0 => "its own vote".to_owned(),

@@ -1,6 +1,6 @@
 //! Sentences on how a leader repairs a follower's log.
 
-use super::{log_change, no_answer_in, term_list};
+use super::{log_change, no_answer, term_list};
 use crate::{Backup, Exchange, Logs, Repair, RepairError, Reply};
 use raftbank_raft::Position;
 use raftbank_raft::base::Index;
@@ -18,7 +18,7 @@ pub fn rejections(repair: &Repair) -> String {
 /// Explains why there is no repair to show.
 pub fn no_repair(logs: &Logs, error: &RepairError) -> String {
     match error {
-        RepairError::Inconsistent(why) => no_answer_in(logs.layout(), why),
+        RepairError::Inconsistent(why) => no_answer(logs.layout(), why),
         RepairError::NoSuchServer(server) => format!("There is no log for {}.", logs.name(*server)),
         RepairError::NotElectable(server) => format!(
             "{} cannot win the next election in a cluster of {}, so it repairs nobody.",
@@ -39,13 +39,9 @@ pub fn request(exchange: &Exchange) -> String {
     format!("prevLogIndex {index}, prevLogTerm {term}, entries {entries}")
 }
 
-/// Describes how the follower handles an AppendEntries, and the leader the reply.
-pub fn reply(repair: &Repair, exchange: &Exchange) -> String {
-    reply_with(repair, exchange, Backup::OneEntry)
-}
-
-/// Like [`reply`], for a repair that was made with this rule.
-pub fn reply_with(repair: &Repair, exchange: &Exchange, backup: Backup) -> String {
+/// Describes how the follower handles an AppendEntries, and the leader the reply. `backup` is the
+/// rule with which the repair was made.
+pub fn reply(repair: &Repair, exchange: &Exchange, backup: Backup) -> String {
     let (logs, added) = (&exchange.after, exchange.entries.len());
     let Reply::Accepted { deleted } = exchange.reply else {
         return rejection(repair, exchange, backup);

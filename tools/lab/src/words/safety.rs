@@ -1,7 +1,7 @@
 //! Sentences on which entries are safe, which means that no future leader can overwrite them. A
 //! pair of positions is the first and the last of a run of entries that share their fate.
 
-use super::stretch_in;
+use super::stretch;
 use crate::{Logs, Round, Safety};
 use raftbank_raft::Position;
 
@@ -21,7 +21,7 @@ pub fn safe_entries(safety: &Safety) -> String {
 /// Explains why some entries are safe, or who can overwrite them. `future` is the result of
 /// [`Safety::overwrite`].
 pub fn fate(logs: &Logs, entries: [Position; 2], future: Option<&[Round]>) -> String {
-    let (entry, holders) = (stretch_in(logs.layout(), entries), logs.holders(entries[0]).len());
+    let (entry, holders) = (stretch(logs.layout(), entries), logs.holders(entries[0]).len());
     let Some((last, earlier)) = future.and_then(<[Round]>::split_last) else {
         return format!("Every server that can ever lead has {entry}, so nobody can overwrite it.");
     };
@@ -51,7 +51,7 @@ pub fn outlook(safety: &Safety, entries: [Position; 2]) -> String {
         ),
         None => format!(
             "{} is in {} of {} known logs. The lab cannot tell whether it is safe without the others.",
-            stretch_in(logs.layout(), entries),
+            stretch(logs.layout(), entries),
             logs.holders(first).len(),
             logs.size()
         ),

@@ -21,7 +21,7 @@ pub(super) fn answers(exercise: &Exercise) -> Value {
     let all = ServerId::first(logs.cluster_size() as u8);
     let votes = logs.servers().map(|server| (server.to_string(), json!(election.voters(server))));
     let entries = |verdict| safety.as_ref().map(|safety| entries(logs, safety, verdict));
-    let violation = |violation: &Violation| json!({ "property": violation.property(), "reason": words::violation_in(layout, violation) });
+    let violation = |violation: &Violation| json!({ "property": violation.property(), "reason": words::violation(layout, violation) });
     json!({
         "logs": logs.iter().map(|(_, log)| log).collect::<Vec<_>>(),
         "names": all.map(|server| (server.to_string(), json!(logs.name(server)))).collect::<Map<_, _>>(),

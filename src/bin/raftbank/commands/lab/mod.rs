@@ -274,7 +274,7 @@ impl Exercise {
         let find = |name: &String, among: usize| {
             logs.layout().find(name, among).ok_or_else(|| {
                 let all: Vec<_> = ServerId::first(among as u8).collect();
-                let servers = words::names_in(logs.layout(), &all);
+                let servers = words::names(logs.layout(), &all);
                 LabError::NoSuchServer { name: name.clone(), servers }
             })
         };

@@ -43,8 +43,8 @@ fn election(election: &Election, logs: &Logs) -> Vec<String> {
     let mut lines =
         vec![format!("\nWho can win the next election? {}", words::election_verdict(election))];
     for server in logs.servers().filter(|server| !election.is_down(*server)) {
-        let tally = words::election_tally(election, server);
-        lines.push(format!("  {tally} {}", words::election_votes(election, server)));
+        let tally = words::tally(election, server);
+        lines.push(format!("  {tally} {}", words::votes(election, server)));
     }
     lines
 }
@@ -53,7 +53,7 @@ fn safety(logs: &Logs) -> Vec<String> {
     let heading = |answer| format!("\nWhich entries are safe? {answer}");
     let safety = match Safety::of(logs) {
         Ok(safety) => safety,
-        Err(why) => return vec![heading(words::no_answer_in(logs.layout(), &why))],
+        Err(why) => return vec![heading(words::no_answer(logs.layout(), &why))],
     };
     let mut lines = vec![heading(words::safe_entries(&safety))];
     // Each unsafe stretch of entries is followed by a future that overwrites it, if one is known.
@@ -132,7 +132,7 @@ fn repair_lines(Exercise { logs, givens, .. }: &Exercise, repair: &Repair) -> Ve
         vec![format!("\nHow does {leader} repair {follower}? {}", words::rejections(repair))];
     for exchange in &repair.exchanges {
         lines.push(format!("  AppendEntries: {}", words::request(exchange)));
-        lines.push(format!("    {}", words::reply_with(repair, exchange, givens.backup)));
+        lines.push(format!("    {}", words::reply(repair, exchange, givens.backup)));
     }
     lines
 }

@@ -93,7 +93,7 @@ pub(crate) fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
                     { settings(lab, link) }
                 </div>
                 if let Some((server, quiz)) = candidate {
-                    <b class={classes!("lab-wide", (quiz.election().can_win(server) == Some(true)).then_some("wins"))}>{ words::election_tally(&quiz.election(), server) }</b>
+                    <b class={classes!("lab-wide", (quiz.election().can_win(server) == Some(true)).then_some("wins"))}>{ words::tally(&quiz.election(), server) }</b>
                 }
             </div>
         </>

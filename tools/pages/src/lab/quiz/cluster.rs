@@ -32,7 +32,7 @@ impl Quiz {
         };
         let mut prompt = "Choose every server that can win if it asks first.".to_owned();
         if !down.is_empty() {
-            let names = words::names_in(self.logs.layout(), down);
+            let names = words::names(self.logs.layout(), down);
             prompt = format!("{names} {} down. {prompt}", plural(down.len(), "is", "are"));
         }
         Self {
@@ -45,7 +45,7 @@ impl Quiz {
     }
 
     pub(super) fn explain_votes(&self, candidate: ServerId) -> Explanation {
-        let reasons = vec![words::election_votes(&self.election(), candidate)];
+        let reasons = vec![words::votes(&self.election(), candidate)];
         Explanation { reasons, candidate: Some(candidate), ..Explanation::default() }
     }
 
@@ -53,11 +53,11 @@ impl Quiz {
         let layout = self.logs.layout();
         let safety = match Safety::of(&self.logs) {
             Ok(safety) => safety,
-            Err(why) => return Self { prompt: words::no_answer_in(layout, &why), ..self },
+            Err(why) => return Self { prompt: words::no_answer(layout, &why), ..self },
         };
         let stretches = self.logs.stretches();
         let choice = |stretch: &[Position; 2]| Choice {
-            label: words::stretch_in(layout, *stretch),
+            label: words::stretch(layout, *stretch),
             is_true: safety.verdict(stretch[0]),
             detail: String::new(),
             fact: if safety.is_safe(stretch[0]) { "it’s safe" } else { "it’s not safe" },

@@ -188,7 +188,7 @@ fn example_message(logs: &Logs, sender: ServerId) -> [String; 5] {
 
 fn repair_steps(repair: &Repair, backup: Backup) -> Vec<Step> {
     let steps = repair.exchanges.iter().zip(1..).map(|(exchange, number): (_, usize)| {
-        let reply = words::reply_with(repair, exchange, backup);
+        let reply = words::reply(repair, exchange, backup);
         let previous = exchange.previous.index;
         Step {
             title: format!("Message {number}"),
