@@ -23,13 +23,18 @@ impl Server {
 pub struct Value(pub(crate) NonZeroU64);
 
 impl Value {
-    /// Hashes `word` with FNV-1a.
     pub fn of(word: &str) -> Self {
-        let hash = word.bytes().fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| {
-            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-        });
+        let hash = fnv1a(FNV_START, word.as_bytes());
         Self(NonZeroU64::new(hash).unwrap_or(NonZeroU64::MAX))
     }
+}
+
+/// The FNV-1a hash of no bytes.
+pub(crate) const FNV_START: u64 = 0xcbf2_9ce4_8422_2325;
+
+/// Continues an FNV-1a hash with further bytes.
+pub(crate) fn fnv1a(hash: u64, bytes: &[u8]) -> u64 {
+    bytes.iter().fold(hash, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 /// The term and index of a log's last entry. Positions are ordered as a voter compares logs: by

@@ -2,6 +2,7 @@
 //! can write patterns for them.
 
 use super::line::Line;
+use crate::event::{FNV_START, fnv1a};
 use crate::format;
 use crate::log::UnknownWords;
 use serde::{Deserialize, Serialize};
@@ -26,8 +27,6 @@ const ID_DIGITS: usize = 8;
 
 /// The minimum length of a leading time counter. A shorter number may be a server.
 const COUNTER_DIGITS: usize = 4;
-
-const FNV_PRIME: u64 = 0x0100_0000_01b3;
 
 /// Words after which a number is probably a server.
 const SERVER_WORDS: [&str; 14] = [
@@ -106,7 +105,7 @@ impl Unread {
         let text = &message[..message.floor_char_boundary(SAMPLE_BYTES)];
 
         // Hash the line with each number replaced, so that a known shape needs no allocation.
-        let mut hash = 0_u64;
+        let mut hash = FNV_START;
         let mut length = 0;
         let mut end = 0;
         let mut has_words = false;
@@ -121,8 +120,7 @@ impl Unread {
             if length > SHAPE_BYTES {
                 break;
             }
-            let mix = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(FNV_PRIME);
-            hash = bytes.iter().fold(hash, mix);
+            hash = fnv1a(hash, bytes);
             has_words |= piece == Piece::Word;
             end += source.len();
         }
