@@ -18,18 +18,16 @@ pub struct Analysis {
     pub doubt: Option<Doubt>,
     /// Apparent violations that the log does not prove.
     pub suspicions: Vec<Suspicion>,
-    /// One diagnosis for each of [`Log::run_details`](crate::Log::run_details).
+    /// One diagnosis for each of [`Log::runs`](crate::Log::runs).
     pub diagnoses: Vec<Diagnosis>,
     /// Failures that `raftbank test` recorded in the log. They do not affect the outcome.
     pub test_failures: Vec<TestFailure>,
     /// Failures that `go test` or a course's tester reports, panics first. One of safety makes the
     /// outcome [`Outcome::Broken`], even if [`Report::findings`] is empty.
-    #[serde(default)]
     pub tester_findings: Vec<TesterFinding>,
     /// Advice to record a failed test of the course with `raftbank test --go-test`.
     pub recording_advice: Option<String>,
     /// The errors that no diagnosis explains, gravest first.
-    #[serde(default)]
     pub unexplained_errors: Vec<UnexplainedError>,
 }
 
@@ -129,7 +127,7 @@ impl Analysis {
         let is_checked = report.verdicts.iter().any(is_fully_checked);
         // In a cluster that never elects a leader, rising terms are almost all there is to check.
         let terms_rise = report.verdicts[Property::MonotonicTermsAndIndexes as usize].checks > 1;
-        let is_failing = report.log.run_details().iter().zip(&diagnoses).any(ends_in_failure);
+        let is_failing = report.log.runs().iter().zip(&diagnoses).any(ends_in_failure);
         let log = &report.log;
         let is_free_text = !log.contexts.is_empty() && !log.contexts.iter().any(Context::is_exact);
         let is_broken = is_unsafe || !report.findings.is_empty();
@@ -180,7 +178,7 @@ impl Analysis {
             .and_then(|finding| log.events.iter().position(|event| event.line == finding.line));
         let reported_test = self.tester_findings.first().map(|finding| finding.test);
         let urgency = |run: &usize| {
-            let details = &log.run_details()[*run];
+            let details = &log.runs()[*run];
             let is_broken = broken.is_some_and(|event| details.events.contains(&event));
             let has_failed =
                 details.test.is_some_and(|test| log.tests()[test].passed == Some(false));

@@ -23,7 +23,6 @@ pub struct Context {
     /// The byte range of the message in the line, after colour codes are removed. Empty if unknown.
     pub(crate) message: (u16, u16),
     /// The kind of error, if the event is a [`Detail::Unreachable`] whose line gives one.
-    #[serde(default)]
     pub(crate) failure: Option<Failure>,
 }
 

@@ -118,7 +118,7 @@ impl Examination {
         let until = self.processed.saturating_add(events).min(self.log.events.len());
         for position in self.processed..until {
             if let Some(run) =
-                self.log.run_details.get(self.runs).filter(|run| run.events.start == position)
+                self.log.runs.get(self.runs).filter(|run| run.events.start == position)
             {
                 self.runs += 1;
                 self.checkers.begin_run(&self.log, run);

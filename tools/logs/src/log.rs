@@ -27,9 +27,6 @@ pub struct Log {
     pub servers: Vec<String>,
     /// The events: each server's in its own order, merged by time within each run.
     pub events: Vec<Event>,
-    /// The position in `events` at which each run begins. Runs, such as separate tests, are
-    /// independent.
-    pub runs: Vec<usize>,
     /// The number of lines without a Raft event.
     pub skipped: usize,
     /// Unrecognised keywords. [`Options::words`](crate::Options::words) maps them to kinds.
@@ -40,22 +37,18 @@ pub struct Log {
     pub fault_count: usize,
     /// Whether a part of the input was left out for its size.
     pub is_cut: bool,
-    #[serde(default)]
     pub(crate) size_limit: Option<SizeLimit>,
     pub(crate) files: Vec<SourceFile>,
     pub(crate) contexts: Vec<Context>,
     pub(crate) formats: BTreeSet<Format>,
-    pub(crate) run_details: Vec<Run>,
+    pub(crate) runs: Vec<Run>,
     pub(crate) tests: Vec<Test>,
     pub(crate) shapes: Vec<Shape>,
     pub(crate) notices: Vec<String>,
     /// The IDs of [`Self::servers`], if they differ from the names.
-    #[serde(default)]
     pub(crate) ids: Option<Vec<String>>,
-    #[serde(default)]
     pub(crate) zone: Option<TimeZone>,
     /// The first line of a program whose format is not supported.
-    #[serde(default)]
     pub(crate) unsupported: Option<Fault>,
     /// The first piece of evidence that was left out, as a clause such as `line 12 is malformed`.
     pub(crate) gap: Option<String>,
@@ -70,10 +63,8 @@ pub struct SourceFile {
     /// the file.
     pub lines: Range<u32>,
     /// The number of lines at the file's start that were left out for the log's size.
-    #[serde(default)]
     pub lines_left_out: u32,
     /// Whether the file was too long to read to its end.
-    #[serde(default)]
     pub(crate) is_unfinished: bool,
     pub(crate) is_newest_first: bool,
     /// The name of the encoding that was guessed, unless the file is in Unicode.
@@ -111,7 +102,6 @@ pub struct Test {
     pub passed: Option<bool>,
     /// The harness's lines that give the verdict and its reasons.
     pub lines: Vec<u32>,
-    #[serde(default)]
     pub(crate) facts: crate::course::TestFacts,
 }
 
@@ -229,14 +219,14 @@ impl Log {
         &self.contexts
     }
 
-    /// Returns the details for each of [`Self::runs`].
-    pub fn run_details(&self) -> &[Run] {
-        &self.run_details
+    /// Returns the runs, in the order of their events. Runs, such as separate tests, are independent.
+    pub fn runs(&self) -> &[Run] {
+        &self.runs
     }
 
     /// Returns the run of the event at this position.
     pub fn run_of(&self, event: usize) -> &Run {
-        &self.run_details[self.run_details.partition_point(|run| run.events.end <= event)]
+        &self.runs[self.runs.partition_point(|run| run.events.end <= event)]
     }
 
     /// Returns the names of a run's servers, by number. If the Raft groups of a log have more than
@@ -273,7 +263,7 @@ impl Log {
 
     /// Returns the number of distinct servers over all runs, or more if a tester says so.
     pub fn server_count(&self) -> usize {
-        let names = self.run_details.iter().flat_map(|run| self.names_in(run));
+        let names = self.runs.iter().flat_map(|run| self.names_in(run));
         let stated = self.tests.iter().filter_map(|test| test.facts.servers);
         stated.fold(names.collect::<BTreeSet<_>>().len(), usize::max)
     }
@@ -367,7 +357,6 @@ impl Log {
             lines: Vec::new(),
             servers: Vec::new(),
             events: Vec::new(),
-            runs: Vec::new(),
             skipped: 0,
             unknown_words: Vec::new(),
             faults: Vec::new(),
@@ -377,7 +366,7 @@ impl Log {
             files: Vec::new(),
             contexts: Vec::new(),
             formats: BTreeSet::new(),
-            run_details: Vec::new(),
+            runs: Vec::new(),
             tests: Vec::new(),
             shapes: Vec::new(),
             notices: Vec::new(),

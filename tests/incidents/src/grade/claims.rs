@@ -50,7 +50,7 @@ impl Aliases {
         let log = &all_files.report.log;
         let mut aliases: BTreeMap<_, _> = NAMES.map(str::to_owned).into_iter().zip(0..).collect();
         aliases.extend((0..NAMES.len()).map(|server| (pod_name(server), server)));
-        for run in log.run_details() {
+        for run in log.runs() {
             for event in &log.events[run.events.clone()] {
                 let id = log.id_in(run, event.server).to_owned();
                 aliases.extend(author(log, event.line).map(|server| (id, server)));
@@ -71,7 +71,7 @@ impl Claims {
         if let Some((first, last)) = log.events.first().zip(log.events.last()) {
             claims.span = interval(first.at_us, last.at_us);
         }
-        for (run, diagnosis) in log.run_details().iter().zip(&analysis.diagnoses) {
+        for (run, diagnosis) in log.runs().iter().zip(&analysis.diagnoses) {
             // A server is recognized by its name or ID, or else by the file of its first line.
             let real = |server: Server| {
                 let names = [log.name_in(run, server), log.id_in(run, server)];

@@ -29,7 +29,7 @@ const CAMPAIGN_LINES_MAX: usize = 1000;
 pub(super) fn find(log: &Log, records: &Records) -> Option<String> {
     let at = |line: u32, what: &str| format!("{} {what}", log.place(line));
     let unread = &records.unread_lines;
-    let win = || log.run_details.iter().find_map(|run| possible_win(log, run, unread));
+    let win = || log.runs.iter().find_map(|run| possible_win(log, run, unread));
     (garbled(log, unread).map(|(line, what)| at(line, &what)))
         .or_else(|| malformed(log, records).map(|line| at(line, "is malformed")))
         .or_else(|| unrecognised_file(log, records))

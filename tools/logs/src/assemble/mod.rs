@@ -79,15 +79,14 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
                 run.test = section.test;
                 run.names = naming.of_group(group);
                 run.ambiguity = section.ambiguity.or(ambiguity).map(str::to_owned);
-                log.runs.push(positions.len());
-                log.run_details.push(run);
+                log.runs.push(run);
                 positions.extend_from_slice(part);
             }
         }
     }
 
     // Tell the user what was assumed or left out.
-    let has_machines = log.run_details.iter().any(|run| {
+    let has_machines = log.runs.iter().any(|run| {
         let context = records.at(positions[run.events.start]).1;
         run.speakers.len() > 1 && context.format.is_production() && context.time.is_some()
     });
@@ -256,7 +255,7 @@ fn chain_runs(log: &mut Log) {
     let first_us = log.events.first().map_or(0, |event| event.at_us);
     let origin_us = if first_us >= HOUR_US { first_us } else { 0 };
     let mut end_us = 0;
-    for run in &log.run_details {
+    for run in &log.runs {
         let events = &mut log.events[run.events.clone()];
         let own_start_us = events[0].at_us;
         let start_us = own_start_us.saturating_sub(origin_us).max(end_us);

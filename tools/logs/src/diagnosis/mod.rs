@@ -59,17 +59,13 @@ pub struct Diagnosis {
     /// why.
     pub causes: Vec<Cause>,
     /// The timeline of each server. A log without timestamps gives no intervals.
-    #[serde(default)]
     pub servers: Vec<ServerTimeline>,
     /// The timeline of the cluster, without gaps from the run's first event to its last.
-    #[serde(default)]
     pub cluster: Vec<Interval<ClusterState>>,
     /// The outages in order, without a new cluster's first election and a final shutdown.
-    #[serde(default)]
     pub outages: Vec<Outage>,
     /// Whether the servers that the log shows end without a leader or commits. Unlike with
     /// [`Health::Stuck`], the others may be working.
-    #[serde(default)]
     pub(crate) is_failing: bool,
 }
 
@@ -199,7 +195,7 @@ impl CauseKind {
 pub(crate) fn of_runs(report: &Report) -> (Vec<Diagnosis>, Vec<UnexplainedError>) {
     let log = &report.log;
     let has_victories = log.events.iter().any(|event| matches!(event.kind, EventKind::Lead { .. }));
-    let runs = log.run_details();
+    let runs = log.runs();
     let (mut diagnoses, headlines): (Vec<_>, Vec<_>) =
         runs.iter().map(|run| diagnose(log, run, has_victories)).unzip();
 

@@ -57,7 +57,7 @@ impl<'a> Explained<'a> {
                 .any(|cause| ends_connections(cause.kind)),
             starts: Milestones::new(log, |event, _| matches!(event, EventKind::Start { .. })),
         };
-        for (run, diagnosis) in log.run_details().iter().zip(diagnoses) {
+        for (run, diagnosis) in log.runs().iter().zip(diagnoses) {
             let blamed = explained.add_diagnosis(run, diagnosis);
             explained.add_events(run, blamed);
         }

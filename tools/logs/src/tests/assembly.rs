@@ -146,7 +146,7 @@ fn each_test_has_its_own_servers_and_verdict() {
         starts(3)
     );
     let Analysis { report, outcome, .. } = analyze(&[("", &text)]);
-    let sizes: Vec<_> = report.log.run_details().iter().map(|run| run.servers.len()).collect();
+    let sizes: Vec<_> = report.log.runs().iter().map(|run| run.servers.len()).collect();
     assert_eq!((outcome, sizes), (Outcome::Holds, vec![5, 3]));
     let tests: Vec<_> = report
         .log
@@ -259,7 +259,10 @@ fn many_groups_number_their_own_servers() {
     };
     let analysis = analyze(&[("", &(1..=300).map(line).collect::<String>())]);
     let log = &analysis.report.log;
-    assert_eq!((analysis.outcome, log.runs.len(), log.server_count()), (Outcome::Holds, 300, 300));
+    assert_eq!(
+        (analysis.outcome, log.runs().len(), log.server_count()),
+        (Outcome::Holds, 300, 300)
+    );
     assert_eq!(log.reading(log.events.len() - 1), "3000 becomes leader in term 6");
 }
 
@@ -323,7 +326,7 @@ proptest! {
         let analysis = analyze(&files);
         let log = &analysis.report.log;
         prop_assert!(log.events.is_sorted_by_key(|event| event.at_us));
-        prop_assert_eq!(log.run_details().iter().map(|run| run.events.len()).sum::<usize>(), log.events.len());
+        prop_assert_eq!(log.runs().iter().map(|run| run.events.len()).sum::<usize>(), log.events.len());
         prop_assert_eq!(readings(log).len(), log.contexts().len());
         let mut cited = analysis.report.findings.iter().flat_map(|finding| &finding.proof);
         prop_assert!(cited.all(|line| log.locate(*line).is_some() && log.event_of_line(*line).is_some()));

@@ -78,10 +78,10 @@ pub struct ServerFacts {
 }
 
 impl Replay {
-    /// Indexes the run at this position of [`Log::run_details`] in one pass. If it has more than 25
+    /// Indexes the run at this position of [`Log::runs`] in one pass. If it has more than 25
     /// servers, those that printed lines are preferred.
     pub fn new(log: &Log, run: usize) -> Self {
-        let run = &log.run_details()[run];
+        let run = &log.runs()[run];
         let mut servers: Vec<Server> = run.servers.iter().collect();
         servers.sort_by_key(|server| !run.speakers.contains(*server));
         servers.truncate(MAX_MEMBERS.into());

@@ -74,7 +74,7 @@ pub(crate) struct LoadedLog {
     pub search: Search,
     /// Whether the text view shows only lines that were parsed as events, merged by time.
     pub key_lines_only: bool,
-    /// Index of the displayed run in [`Log::run_details`].
+    /// Index of the displayed run in [`Log::runs`].
     run: usize,
     replay: Replay,
     /// The client requests and network faults that `raftbank test` has logged in this run.
@@ -143,11 +143,11 @@ impl LoadedLog {
     }
 
     fn run(&self) -> &Run {
-        &self.log().run_details()[self.run]
+        &self.log().runs()[self.run]
     }
 
     fn run_of(&self, event: usize) -> usize {
-        self.log().run_details().partition_point(|run| run.events.end <= event)
+        self.log().runs().partition_point(|run| run.events.end <= event)
     }
 
     /// Returns the full names of the displayed servers.
@@ -223,7 +223,7 @@ impl LoadedLog {
 
     /// Shows a run at its first violation, or else at its end.
     pub(crate) fn show_run(&mut self, run: usize) {
-        if run >= self.log().run_details().len() {
+        if run >= self.log().runs().len() {
             return;
         }
         self.load_run(run, self.finding_runs.iter().position(|finding_run| *finding_run == run));

@@ -21,7 +21,7 @@ pub(super) fn render(analysis: &Analysis) -> String {
             "print": list(&verdict.missing, |need| need.print().into()),
         })
     });
-    let runs = log.run_details().iter().zip(&analysis.diagnoses);
+    let runs = log.runs().iter().zip(&analysis.diagnoses);
 
     // A safety failure that the course's tester has reported is listed with the reader's findings.
     let is_safety = |finding: &&TesterFinding| finding.kind == TesterFindingKind::Safety;

@@ -59,7 +59,7 @@ fn outages_ms(diagnosis: &Diagnosis) -> Vec<(u64, Option<u64>)> {
 
 /// Asserts that periods and timelines are in order, and that every statement has evidence.
 fn assert_well_formed(analysis: &Analysis) {
-    for (run, diagnosis) in analysis.report.log.run_details().iter().zip(&analysis.diagnoses) {
+    for (run, diagnosis) in analysis.report.log.runs().iter().zip(&analysis.diagnoses) {
         let Diagnosis { periods, account, causes, cluster, outages, .. } = diagnosis;
         assert!(periods.iter().all(|period| period.from_us <= period.until_us));
         assert!(periods.windows(2).all(|pair| pair[0].until_us <= pair[1].from_us));

@@ -69,8 +69,7 @@ fn describe(log: &Log) -> String {
     let text = text.replace(": ", "=").replace(['(', ')', '{', '}', ','], " ");
     let text =
         Vec::from_iter(text.split_whitespace()).join(" ").replace("= ", "=").replace(" ;", ";");
-    let group =
-        log.run_details()[0].name.as_ref().map_or(String::new(), |name| format!("{name}, "));
+    let group = log.runs()[0].name.as_ref().map_or(String::new(), |name| format!("{name}, "));
     let guess = if log.contexts()[0].is_guess { "?" } else { "" };
     format!("{group}{}{guess}: {text}", log.ids()[log.events[0].server.index()])
 }

@@ -137,7 +137,7 @@ impl Sidebar {
     /// Builds the sidebar for the run and the violation in `focus`.
     pub(super) fn of(analysis: &Analysis, focus: &Focus) -> Self {
         let (log, findings) = (&analysis.report.log, &analysis.report.findings);
-        let (run, diagnosis) = (&log.run_details()[focus.run], &analysis.diagnoses[focus.run]);
+        let (run, diagnosis) = (&log.runs()[focus.run], &analysis.diagnoses[focus.run]);
         let mut sidebar = Self {
             runs: runs(analysis, focus),
             run: Some(focus.run),
@@ -296,11 +296,11 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     let has_failed = |test: usize| log.tests()[test].passed == Some(false);
     let problem = |run: usize| match analysis.diagnoses[run].health {
         _ if focus.finding_runs.contains(&run) => Some("violation"),
-        _ if log.run_details()[run].test.is_some_and(has_failed) => Some("failed"),
+        _ if log.runs()[run].test.is_some_and(has_failed) => Some("failed"),
         // The states worse than `Recovered` are an unstable cluster and a stuck one.
         health => (health > Health::Recovered).then(|| health.name()),
     };
-    let mut runs: Vec<usize> = (0..log.run_details().len()).collect();
+    let mut runs: Vec<usize> = (0..log.runs().len()).collect();
     if runs.len() == 1 {
         return Vec::new();
     }
@@ -309,7 +309,7 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     let offered =
         runs.into_iter().enumerate().filter(|ranked| ranked.0 < RUNS_MAX || ranked.1 == focus.run);
     let named = offered.map(|(_, run)| {
-        let name = log.run_details()[run].name.as_deref().map(cite::excerpt);
+        let name = log.runs()[run].name.as_deref().map(cite::excerpt);
         let name = name.unwrap_or_else(|| format!("Run {}", run + 1));
         (run, problem(run).map_or(name.clone(), |problem| format!("{name} ({problem})")))
     });

@@ -13,7 +13,7 @@ const FINDINGS_MAX: usize = 3;
 /// Returns the tester's findings to show with a run (the events of one cluster). The run that opens
 /// first has those of all tests, because a test without events has no run of its own.
 pub(super) fn findings(analysis: &Analysis, run: Option<usize>) -> Vec<&TesterFinding> {
-    let test = run.and_then(|run| analysis.report.log.run_details()[run].test);
+    let test = run.and_then(|run| analysis.report.log.runs()[run].test);
     let is_main = run == analysis.main_run();
     let mut all =
         analysis.tester_findings.iter().filter(|finding| is_main || Some(finding.test) == test);

@@ -86,7 +86,7 @@ fn evidence(
 }
 
 fn run_name(log: &Log, run: usize) -> String {
-    log.run_details()[run].name.clone().unwrap_or_else(|| format!("Run {}", run + 1))
+    log.runs()[run].name.clone().unwrap_or_else(|| format!("Run {}", run + 1))
 }
 
 /// Lists the other runs, least healthy first.

@@ -131,7 +131,8 @@ fn a_launch_belongs_to_the_cluster_that_it_starts() {
             10:0{cluster}:02 I | raft: a11ce001 became leader at term 2\n"
         )
     };
-    assert_eq!(read(&(process(1) + &process(2))).unwrap().runs, [0, 3]);
+    let log = read(&(process(1) + &process(2))).unwrap();
+    assert_eq!(Vec::from_iter(log.runs().iter().map(|run| run.events.start)), [0, 3]);
 }
 
 #[test]

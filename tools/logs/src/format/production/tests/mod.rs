@@ -111,7 +111,7 @@ proptest! {
             let errors = (0..log.events.len()).filter_map(|event| log.error_text(event));
             prop_assert!(!String::from_iter(errors).contains(char::is_control));
             let analysis = Examination::new(log).analyze();
-            prop_assert_eq!(analysis.diagnoses.len(), analysis.report.log.runs.len());
+            prop_assert_eq!(analysis.diagnoses.len(), analysis.report.log.runs().len());
         }
     }
 
