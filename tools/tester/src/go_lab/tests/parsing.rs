@@ -41,13 +41,14 @@ fn killed_servers_neither_send_nor_answer() {
 
 #[test]
 fn an_incomplete_recording_says_so() {
-    for (lines, reason) in
-        [("full", "size limit"), ("delete 0;send 1 0, A;arrive 0 1;enable 2 false", "killed")]
+    let killed = "delete 0;send 1 0, A;arrive 0 1;enable 2 false";
+    for (lines, reason, expected) in
+        [("full", "size limit", None), (killed, "killed", Some("killed-still-sends"))]
     {
         let recording = Recording::parse(&file(lines)).unwrap();
         assert!(recording.check().limits.iter().any(|limit| limit.contains(reason)), "{lines}");
         let explanation = recording.explain().last().map(|statement| statement.name);
-        assert_eq!(explanation, (!recording.is_full).then_some("killed-still-sends"));
+        assert_eq!(explanation, expected, "{lines}");
     }
 }
 
