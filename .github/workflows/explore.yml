@@ -16,6 +16,9 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install 1.100 && rustup default 1.100
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       - run: cargo xtask test --explore --yes
 
   advisories:
@@ -23,5 +26,6 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
+      - run: rustup toolchain install 1.100 && rustup default 1.100
       - run: cargo install --locked cargo-audit
       - run: cargo audit && cargo audit --file xtask/bindgen/Cargo.lock

@@ -38,6 +38,9 @@ jobs:
         with:
           fetch-depth: 0 # Some checks build an earlier release.
       - run: rustup toolchain install 1.100 --profile default && rustup default 1.100
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.tier }}

@@ -38,7 +38,7 @@ pub(crate) enum TaskError {
     #[error("Cargo.lock names no wasm-bindgen")]
     NoWasmBindgen,
     #[error("these programs are missing, and must be installed:\n  {}", .0.join("\n  "))]
-    MissingPrograms(Vec<&'static str>),
+    MissingPrograms(Vec<String>),
     #[error(
         "nothing was installed. Install the packages yourself, or repeat the command with --yes:\n  \
          sudo apt-get update && sudo apt-get {0}"

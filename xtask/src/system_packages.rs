@@ -24,7 +24,7 @@ const NO_SERVICES: [&str; 4] =
 #[derive(Debug)]
 pub(crate) struct Missing {
     /// The program, and how to provide it without apt-get.
-    advice: &'static str,
+    advice: String,
     /// The packages that have the program. There are none if apt-get cannot provide it.
     packages: &'static [&'static str],
 }
@@ -75,7 +75,7 @@ pub(crate) fn require(build_env: &BuildEnv, needs: &[Need]) -> Result<()> {
     if missing.is_empty() {
         return Ok(());
     }
-    Err(TaskError::MissingPrograms(missing.iter().map(|program| program.advice).collect()))
+    Err(TaskError::MissingPrograms(missing.into_iter().map(|program| program.advice).collect()))
 }
 
 /// Puts `etcd` on the PATH of child processes. It needs no privileges, and installs nothing.
@@ -133,7 +133,8 @@ pub(crate) fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<M
     let is_needed = |need| needs.contains(&need);
 
     let mut missing = Vec::new();
-    let mut add = |advice, packages| missing.push(Missing { advice, packages });
+    let mut add =
+        |advice: &str, packages| missing.push(Missing { advice: advice.to_owned(), packages });
     if is_needed(Need::Chromium) && !Browser::Chromium.is_installed()? {
         add(unless_downloaded(browser::CHROMIUM_ADVICE)?, chromium_packages()?);
     } else if is_needed(Need::AnyBrowser) && !Browser::preferred()?.is_installed()? {
@@ -151,10 +152,13 @@ pub(crate) fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<M
             add("the Liberation fonts, and fontconfig", &["fonts-liberation", "fontconfig"]);
         }
     }
-    if is_needed(Need::Npm) && fails(NPM, "--version") {
-        add("Node.js with npm, on PATH", &["npm"]);
-    } else if is_needed(Need::Node) && fails("node", "--version") {
-        add("Node.js, on PATH", &["nodejs"]);
+    // Debian's Node.js is too old, and its npm would bring it.
+    if (is_needed(Need::Node) || is_needed(Need::Npm))
+        && let Some(advice) = node_advice(output("node", "--version").as_deref())
+    {
+        add(&advice, &[]);
+    } else if is_needed(Need::Npm) && fails(NPM, "--version") {
+        add("npm, which comes with Node.js, on PATH", &[]);
     }
     if is_needed(Need::ShellCheck) && is_absent("shellcheck") {
         add("ShellCheck, on PATH", &["shellcheck"]);
@@ -179,6 +183,26 @@ pub(crate) fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<M
         add("etcd 3.4, on PATH", &[]);
     }
     Ok(missing)
+}
+
+/// Returns advice unless `version`, as `node --version` prints it, is recent enough.
+fn node_advice(version: Option<&str>) -> Option<String> {
+    let major = |version: &str| version.strip_prefix('v')?.split('.').next()?.parse::<u32>().ok();
+    let required = required_node();
+    if version.and_then(major).is_some_and(|major| major >= required) {
+        return None;
+    }
+    let found = version.map_or_default(|version| format!(" (the one there is {version})"));
+    Some(format!("Node.js {required} or later, from https://nodejs.org, on PATH{found}"))
+}
+
+/// Returns the oldest major version of Node.js that `package.json` allows.
+pub(crate) fn required_node() -> u32 {
+    let package: serde_json::Value =
+        serde_json::from_str(include_str!("../../package.json")).expect("package.json is JSON");
+    let range = package["engines"]["node"].as_str();
+    let major = range.and_then(|range| range.strip_prefix(">=")?.parse().ok());
+    major.expect("engines.node in package.json is `>=` and a major version")
 }
 
 /// Returns this advice on getting a browser, unless the downloaded one only lacks its libraries.
@@ -225,10 +249,38 @@ mod tests {
 
     #[test]
     fn service_starts_stay_disabled_behind_sudo() {
-        let command = apt_command(false, &["install", "npm"]).join(" ");
-        assert!(command.starts_with("sudo env ") && command.ends_with(" apt-get -qq install npm"));
+        let command = apt_command(false, &["install", "curl"]).join(" ");
+        assert!(command.starts_with("sudo env ") && command.ends_with(" apt-get -qq install curl"));
         assert!(command.contains(" SYSTEMD_OFFLINE=1 RUNLEVEL=1 "), "{command}");
         assert_eq!(apt_command(true, &["update"])[0], "env");
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn node_must_have_the_version_of_package_json_and_is_never_debians() {
+        use crate::bare_machine::{install_stand_in, on_bare_machine};
+        on_bare_machine(&[], || {
+            let missing = |need| {
+                let missing = find_missing(&BuildEnv::open().unwrap(), &[need]).unwrap();
+                assert!(missing.iter().all(|program| program.packages.is_empty()), "{missing:?}");
+                Vec::from_iter(missing.into_iter().map(|program| program.advice))
+            };
+            let required = required_node();
+            let advice = format!("Node.js {required} or later, from https://nodejs.org, on PATH");
+            assert_eq!(missing(Need::Node), [advice.as_str()]);
+
+            for version in ["v8.17.0", &format!("v{}.99.0", required - 1), "unknown"] {
+                install_stand_in("node", version);
+                let advice = format!("{advice} (the one there is {version})");
+                assert_eq!(missing(Need::Node), [advice.as_str()]);
+                assert_eq!(missing(Need::Npm), [advice]);
+            }
+            for major in [required, required + 100] {
+                install_stand_in("node", &format!("v{major}.0.0"));
+                assert!(missing(Need::Node).is_empty());
+                assert_eq!(missing(Need::Npm), ["npm, which comes with Node.js, on PATH"]);
+            }
+        });
     }
 
     #[test]

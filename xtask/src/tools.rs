@@ -60,7 +60,7 @@ pub(crate) enum Need {
     WebKit,
     /// The packages of `package.json`.
     Npm,
-    /// Node.js.
+    /// Node.js, in a version that `package.json` allows.
     Node,
     /// Python, Java and Go.
     Languages,

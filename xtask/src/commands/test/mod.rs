@@ -117,7 +117,7 @@ fn run_plan(build_env: BuildEnv, plan: &Plan) -> Result<()> {
 
     // The last lines say what to do next.
     let missing: BTreeSet<_> =
-        outcomes.iter().flat_map(|(_, outcome)| outcome.missing_programs()).copied().collect();
+        outcomes.iter().flat_map(|(_, outcome)| outcome.missing_programs()).cloned().collect();
     if !missing.is_empty() {
         eprintln!("cargo xtask: {}", TaskError::MissingPrograms(Vec::from_iter(missing)));
     }
@@ -149,6 +149,7 @@ mod tests {
     use crate::bare_machine::{install_stand_in, on_bare_machine};
     use crate::child::run;
     use crate::commands::history::{LAST_RELEASE, require_commit};
+    use crate::system_packages::required_node;
     use std::sync::atomic::{AtomicBool, Ordering};
 
     static HAS_RUN: AtomicBool = AtomicBool::new(false);
@@ -183,7 +184,7 @@ mod tests {
         const DECLARED: Step = Step::new(Default, "declared", "", use_node).with(&[Need::Node]);
         const UNDECLARED: Step = Step::new(Default, "undeclared", "", use_node);
         on_bare_machine(&[], || {
-            install_stand_in("node", "v20.0.0");
+            install_stand_in("node", &format!("v{}.0.0", required_node()));
             let plan = Plan { steps: vec![&DECLARED, &UNDECLARED] };
             let error = run_plan(BuildEnv::open().unwrap(), &plan).unwrap_err().to_string();
             assert!(error.ends_with("test --only undeclared"), "{error}");

@@ -12,7 +12,7 @@ pub(super) enum Outcome {
     /// The step needs the result of this earlier step, which has none.
     Blocked(&'static str),
     /// The step needs programs that the user must install. Each text says how.
-    MissingPrograms(Vec<&'static str>),
+    MissingPrograms(Vec<String>),
     /// The step needs an earlier release, and this copy of the sources, such as a ZIP file, has none.
     NoHistory,
 }
@@ -43,7 +43,7 @@ impl Outcome {
     }
 
     /// Returns the advice on the programs that the step lacked.
-    pub(super) fn missing_programs(&self) -> &[&'static str] {
+    pub(super) fn missing_programs(&self) -> &[String] {
         if let Self::MissingPrograms(advice) = self { advice } else { &[] }
     }
 }
