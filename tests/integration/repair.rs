@@ -12,6 +12,7 @@ use raftbank::server::Fact;
 use raftbank::sim::{ActError, Action, Config, Disks, Mirror, RepairStage, Run, Simulation};
 use raftbank::trace::EventKind;
 use raftbank::why::{self, Question};
+use std::assert_matches;
 
 const SIGNED: Rules = Rules::ALL_ON.with(Rule::Signatures);
 
@@ -432,7 +433,7 @@ fn a_server_with_a_forged_chain_commits_none_of_it_and_reports_no_balance() {
         assert_eq!(bob.requests().len(), 2);
         for request in bob.requests() {
             let Status::Done { verdict, .. } = request.status else { panic!("{request:?}") };
-            assert!(matches!(verdict, Verdict::Balance { committed: 130, .. }), "{verdict:?}");
+            assert_matches!(verdict, Verdict::Balance { committed: 130, .. });
         }
         assert!(!is_noticed || world.server(id(3)).unwrap().applied() < Index(2));
     }

@@ -2,6 +2,7 @@
 
 use super::*;
 use clap::{Args, Command, FromArgMatches};
+use std::assert_matches;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -131,7 +132,7 @@ fn it_listens_on_loopback_and_names_a_port_in_use() {
     let socket = listener.local_addr().unwrap();
     assert!(socket.ip().is_loopback());
     let second = options(&format!("serve --port {}", socket.port())).listen();
-    assert!(matches!(second, Err(HostError::PortInUse(port)) if port == socket.port()));
+    assert_matches!(second, Err(HostError::PortInUse(port)) if port == socket.port());
     assert_eq!(url("0.0.0.0:80".parse().unwrap()), "http://127.0.0.1:80/");
 }
 
@@ -145,5 +146,5 @@ fn reserved_ports_are_passed_over_unless_one_was_asked_for() {
     };
     assert_eq!(listen("serve", 8082).unwrap(), 8083);
     assert_eq!(listen("serve", 8099).unwrap(), 0);
-    assert!(matches!(listen("serve --port 8080", 8082), Err(HostError::Listen { port: 8080, .. })));
+    assert_matches!(listen("serve --port 8080", 8082), Err(HostError::Listen { port: 8080, .. }));
 }

@@ -4,6 +4,7 @@ use super::library::LIBRARY;
 use super::*;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::Simulation;
+use std::assert_matches;
 
 const CLUSTER: &str = "cluster servers=3 seed=1 leader=S1 Alice=10 Bob=0";
 
@@ -135,8 +136,8 @@ fn and_binds_more_tightly_than_or() {
         panic!("expected an 'or': {scenario:?}");
     };
     assert_eq!(any.len(), 3);
-    assert!(matches!(&any[0], Condition::All(all) if all.len() == 2));
-    assert!(matches!(&any[1], Condition::All(all) if matches!(all[0], Condition::Not(_))));
+    assert_matches!(&any[0], Condition::All(all) if all.len() == 2);
+    assert_matches!(&any[1], Condition::All(all) if matches!(all[0], Condition::Not(_)));
     assert_eq!(any[2], Condition::Quiet);
     assert_eq!(Condition::Any(any.clone()).to_string(), &text["expect ".len()..]);
 }

@@ -11,6 +11,7 @@ use raftbank::input::Kind;
 use raftbank::scenario::saved_state;
 use raftbank::sim::{Cluster, Disks, Simulation};
 use serde_json::{Value, json};
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -131,7 +132,7 @@ fn a_downloaded_bank_is_recognized_and_starts_with_its_chain() {
     let downloads = PROFILE_RELEASES.into_iter().map(|release| (release, "downloaded"));
     for (release, name) in downloads.chain([("21ce56d3", "forged")]) {
         let text = read(&format!("{release}/{name}.bank.json"));
-        assert!(matches!(Kind::of(&text), Kind::Bank));
+        assert_matches!(Kind::of(&text), Kind::Bank);
         let mut file: Value = serde_json::from_str(&text).unwrap();
         let keys = serde_json::from_value(file["keys"].take()).unwrap();
         assert_starts_as_expected(release, &file["name"], keys);

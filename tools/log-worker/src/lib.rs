@@ -97,6 +97,7 @@ impl Job {
 mod tests {
     use super::*;
     use raftbank_logs::{Analysis, Outcome};
+    use std::assert_matches;
 
     fn run(wording: &Wording, files: &[&str]) -> Result<Analysis, Failure> {
         let mut job = Job::new(&wording.to_json());
@@ -122,8 +123,8 @@ mod tests {
     fn each_failure_has_its_own_variant() {
         let wording = Wording { patterns: vec!["no kind".to_owned()], ..Wording::default() };
         let failure = run(&wording, &["1 LEAD S1 term=1\n"]).unwrap_err();
-        assert!(matches!(failure, Failure::Pattern { pattern, .. } if pattern == "no kind"));
-        assert!(matches!(run(&Wording::default(), &[" \n"]), Err(Failure::Unusable(_))));
+        assert_matches!(failure, Failure::Pattern { pattern, .. } if pattern == "no kind");
+        assert_matches!(run(&Wording::default(), &[" \n"]), Err(Failure::Unusable(_)));
         assert_eq!(run(&Wording::default(), &["hello\n"]).unwrap().outcome, Outcome::CannotTell);
     }
 }

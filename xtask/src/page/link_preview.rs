@@ -60,13 +60,14 @@ impl SiteUrl {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn the_pages_tags_get_the_absolute_address() {
         for text in ["", "/", "/index.html"].map(|end| format!("https://example.org/bank{end}")) {
             let url: SiteUrl = text.parse().expect("it is an address");
             let html = url.insert(include_str!("../../../index.html")).unwrap();
-            assert!(matches!(url.insert(&html), Err(TaskError::HasSiteUrl)));
+            assert_matches!(url.insert(&html), Err(TaskError::HasSiteUrl));
             for tag in [
                 r#"property="og:url" content="https://example.org/bank/">"#,
                 r#"property="og:image" content="https://example.org/bank/preview.png">"#,

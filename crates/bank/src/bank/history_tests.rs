@@ -1,6 +1,7 @@
 //! Tests of parsing and replaying history files, and of their error messages.
 
 use super::*;
+use std::assert_matches;
 
 fn account(number: u8) -> AccountId {
     AccountId::new(number).expect("an account's number")
@@ -161,7 +162,7 @@ fn written_payments_are_read_back() {
 fn a_wrong_first_line_is_not_taken_for_a_header() {
     for first in ["Alice Bob ten", "A B", "A", "X Y ten", "Alcie Bob ten", "Ann Ben 5", "1 2 x"] {
         let error = parse(&format!("{first}\nA B 1")).expect_err(first);
-        assert!(matches!(error, HistoryError::Line { number: 1, .. }), "{first}: {error}");
+        assert_matches!(error, HistoryError::Line { number: 1, .. }, "{first}: {error}");
     }
     for alone in ["rubbish", "from:A to:B amount:5"] {
         assert!(parse(alone).is_err(), "{alone}");

@@ -5,6 +5,7 @@ use crate::bank::Transaction;
 use crate::base::Term;
 use crate::chain::testing::{bank, mine, transfer};
 use crate::chain::{BlockError, genesis, verify};
+use std::assert_matches;
 
 const DIFFICULTY: u8 = 8;
 
@@ -64,7 +65,7 @@ fn after_mining_a_block_again_the_next_one_is_invalid() {
     let [forged] = forgery.blocks() else { panic!("one block was to be forged") };
     let after = verify(&root, forged, &ledger).expect("the forged block is valid");
     let error = verify(forged, &blocks[1], &after).expect_err("it links to another block");
-    assert!(matches!(error, BlockError::Parent { .. }));
+    assert_matches!(error, BlockError::Parent { .. });
 }
 
 #[test]

@@ -33,6 +33,7 @@ mod tests {
     use super::*;
     use crate::chain::testing::chain_of_two;
     use crate::chain::{BlockError, verify};
+    use std::assert_matches;
 
     #[test]
     fn verify_rejects_a_tampered_block_despite_matching_hashes() {
@@ -49,11 +50,11 @@ mod tests {
                 let error =
                     verify(&parent, &tampered, &ledger).expect_err("the block was tampered with");
                 match difficulty {
-                    0 => assert!(matches!(
+                    0 => assert_matches!(
                         error,
                         BlockError::StateRoot { .. } | BlockError::Outcome { .. }
-                    )),
-                    _ => assert!(matches!(error, BlockError::Work { .. })),
+                    ),
+                    _ => assert_matches!(error, BlockError::Work { .. }),
                 }
             }
         }

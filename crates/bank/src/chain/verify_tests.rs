@@ -4,6 +4,7 @@ use super::*;
 use crate::bank::{Invalid, Outcome};
 use crate::chain::testing::{chain_of_two, mine, transfer};
 use crate::chain::{Body, Candidate, Header, genesis};
+use std::assert_matches;
 
 /// Applies `change` to a block and mines it again, to at most 8 bits. The body root is recomputed
 /// unless `change` sets it.
@@ -64,7 +65,7 @@ fn a_block_must_meet_its_own_difficulty() {
         verify(&parent, &forged, &ledger).err()
     };
     assert_eq!(error_after(MAX_DIFFICULTY + 1), Some(BlockError::Difficulty { found: 25 }));
-    assert!(matches!(error_after(MAX_DIFFICULTY), Some(BlockError::Work { difficulty: 24, .. })));
+    assert_matches!(error_after(MAX_DIFFICULTY), Some(BlockError::Work { difficulty: 24, .. }));
     assert_eq!(error_after(8), None);
     assert_eq!(error_after(0), None, "which difficulty the cluster is set to is not known here");
 }
@@ -79,7 +80,7 @@ fn a_body_must_match_the_body_root() {
         header.body_root = body.root();
         body.transactions[0].amount += 1;
     });
-    assert!(matches!(swapped, Some(BlockError::BodyRoot { .. })), "{swapped:?}");
+    assert_matches!(swapped, Some(BlockError::BodyRoot { .. }));
 
     let too_many = error_after(|_, body| {
         body.transactions = vec![body.transactions[0]; MAX_TRANSACTIONS + 1];
@@ -109,7 +110,7 @@ fn a_block_must_have_the_outcomes_that_it_claims() {
     assert_eq!(wrong_outcome, Some(BlockError::Outcome { position: 1 }));
 
     let wrong_state_root = error_after(|body| body.state_root = Hash([7; 32]));
-    assert!(matches!(wrong_state_root, Some(BlockError::StateRoot { .. })), "{wrong_state_root:?}");
+    assert_matches!(wrong_state_root, Some(BlockError::StateRoot { .. }));
 }
 
 #[test]

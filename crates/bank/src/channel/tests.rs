@@ -4,6 +4,7 @@ use super::*;
 use crate::base::random::stream;
 use crate::base::{ClientId, Set};
 use proptest::prelude::*;
+use std::assert_matches;
 
 const NOW: Time = Time(1_000_000);
 
@@ -143,7 +144,7 @@ fn a_cut_affects_one_direction_and_messages_in_flight() {
     let mut channel = Channel::new(Settings::default());
     let mut rng = stream(4, "channel");
     let in_flight = channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng);
-    assert!(matches!(in_flight, Fate::Arrives { .. }));
+    assert_matches!(in_flight, Fate::Arrives { .. });
     channel.cut(endpoint("S1"), endpoint("S2"));
     assert_eq!(channel.arrive(endpoint("S1"), endpoint("S2")), Err(DropReason::Cut));
     let fate = channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng);

@@ -8,6 +8,7 @@ use crate::base::random::stream;
 use crate::base::{AccountId, ClientId, Map, Membership, Set, Span};
 use crate::disk::MemoryDisk;
 use raftbank_raft::Message;
+use std::assert_matches;
 
 /// Latency of every message.
 const DELAY: Span = Span::ms(5);
@@ -418,6 +419,6 @@ fn a_follower_answers_balance_checks_by_itself() {
     let (server, verdict) = answer.expect("it is answered");
     assert_eq!(server, follower);
     let paid = 1_000_000 - 3;
-    assert!(matches!(verdict, Verdict::Balance { committed, .. } if committed == paid));
+    assert_matches!(verdict, Verdict::Balance { committed, .. } if committed == paid);
     assert_eq!(cluster.count_facts(follower, |fact| matches!(fact, Fact::Relayed(..))), 0);
 }

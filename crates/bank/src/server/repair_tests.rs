@@ -6,6 +6,7 @@ use super::*;
 use crate::base::{Revision, Rules, Span};
 use crate::disk::Image;
 use crate::disk::order::{ORDER_KEY, Order, Step};
+use std::assert_matches;
 
 /// Returns the disk of a sole server that has paid this amount in block 2.
 fn disk(amount: u64) -> Image {
@@ -22,8 +23,8 @@ fn a_disk_is_salvageable_unless_its_state_is_lost_or_its_chain_replaced() {
         disk.insert(key.into(), value.into());
         Damage::of(&setup(1, Rules::ALL_ON), &disk)
     };
-    assert!(matches!(diagnose("state", "garbage"), Damage::StateLost));
-    assert!(matches!(diagnose("block/2", &disk(6)["block/2"]), Damage::ChainReplaced));
+    assert_matches!(diagnose("state", "garbage"), Damage::StateLost);
+    assert_matches!(diagnose("block/2", &disk(6)["block/2"]), Damage::ChainReplaced);
     for (key, kept) in [("block/1", 0), ("block/2", 1), ("snapshot", 2), ("change", 2), ("x", 2)] {
         let Damage::Salvageable { blocks, .. } = diagnose(key, "garbage") else { panic!("{key}") };
         assert_eq!(blocks.len(), kept, "{key}");

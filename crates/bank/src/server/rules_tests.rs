@@ -7,6 +7,7 @@ use crate::base::{AccountId, ClientId, Rule, Rules, Span};
 use crate::chain::testing::mine;
 use crate::chain::{Candidate, Header};
 use raftbank_raft::{AppendEntries, Message, Position, RequestVote, Round};
+use std::assert_matches;
 
 /// Returns two rule sets, with `rule` switched on and off.
 fn with_and_without(rule: Rule) -> [Rules; 2] {
@@ -56,7 +57,7 @@ fn a_refusal_is_not_logged_without_receipts_in_log() {
         let mut alone = TestServer::new(1, rules);
         alone.run(Span::secs(1));
         alone.request_transfer(1, 101);
-        assert!(matches!(alone.verdicts()[..], [Verdict::Refused { .. }]));
+        assert_matches!(alone.verdicts()[..], [Verdict::Refused { .. }]);
         alone.server.raft().last_index()
     });
     assert_eq!(last, [Index(2), Index(1)]);

@@ -5,6 +5,7 @@ use crate::network::Network;
 use crate::{Protocol, Settings, Status};
 use raftbank_bank::bank::{Invalid, Verdict};
 use raftbank_bank::base::{ServerId, Span};
+use std::assert_matches;
 use test_effort::effort;
 
 fn five(seed: u64) -> Network {
@@ -45,15 +46,12 @@ fn overdrafts_invalid_payments_and_balance_checks_are_answered() {
     network.run(Span::secs(15));
     network.command("Alice: balance");
     network.run(Span::secs(1));
-    assert!(matches!(status(&network, 1), Status::Answered(Verdict::Refused { .. })));
+    assert_matches!(status(&network, 1), Status::Answered(Verdict::Refused { .. }));
     assert_eq!(
         status(&network, 2),
         Status::Answered(Verdict::Invalid { reason: Invalid::AboveSupply })
     );
-    assert!(matches!(
-        status(&network, 4),
-        Status::Answered(Verdict::Balance { committed: 95, .. })
-    ));
+    assert_matches!(status(&network, 4), Status::Answered(Verdict::Balance { committed: 95, .. }));
     let summary = network.summary();
     assert_eq!((summary.payments, summary.confirmed, summary.refused), (3, 1, 2));
 }
@@ -68,7 +66,7 @@ fn a_double_spend_is_confirmed_twice_and_reversed_once() {
     network.run(Span::secs(15));
     let summary = network.summary();
     assert_eq!((summary.confirmed, summary.reversed, summary.at_risk), (2, 1, 0));
-    assert!(matches!(status(&network, 1), Status::Answered(Verdict::Refused { .. })));
+    assert_matches!(status(&network, 1), Status::Answered(Verdict::Refused { .. }));
     assert_eq!(amounts(&summary), [0, 100, 200]);
 }
 

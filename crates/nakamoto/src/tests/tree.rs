@@ -7,6 +7,7 @@ use crate::tree::{Rejected, SPARE_MAX, Tree};
 use raftbank_bank::bank::{Ledger, Transaction};
 use raftbank_bank::base::AccountId;
 use raftbank_bank::chain::{self, Block, BlockError, Candidate, Miner};
+use std::assert_matches;
 
 /// A chain that a test mines by hand.
 #[derive(Clone)]
@@ -97,7 +98,7 @@ fn easy_and_forged_blocks_are_rejected() {
     let mut body = honest.body().clone();
     body.transactions[0].amount = 99;
     let result = add(&mut tree, &[Block::seal(*honest.header(), body)]);
-    assert!(matches!(result, Err(Rejected::Invalid(BlockError::BodyRoot { .. }))), "{result:?}");
+    assert_matches!(result, Err(Rejected::Invalid(BlockError::BodyRoot { .. })));
     add(&mut tree, std::slice::from_ref(&honest)).unwrap();
     assert_eq!(tree.tip(), &honest);
 }

@@ -15,6 +15,7 @@ use raftbank_raft::{
     AppendEntries, AppendEntriesReply, AppendOutcome, ChangeRefused, Config, HardState, Message,
     Position, ProposeError, ReadId, Role, Round, Snapshot,
 };
+use std::assert_matches;
 
 pub(crate) fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("a number of a server")
@@ -75,7 +76,7 @@ fn members_change_only_after_an_entry_of_the_own_term_is_committed() {
     propose(&mut cluster, 1, "own");
     cluster.change(id(1), &voters([1, 2, 3, 4])).expect("the leader has committed in its term");
     let second = cluster.change(id(1), &voters([1, 2]));
-    assert!(matches!(second, Err(ProposeError::Change(ChangeRefused::UnderWay(_)))), "{second:?}");
+    assert_matches!(second, Err(ProposeError::Change(ChangeRefused::UnderWay(_))));
     assert_recovers(&mut cluster);
     assert_eq!(cluster.raft(id(4)).expect("the server is up").membership(), &voters([1, 2, 3, 4]));
 }

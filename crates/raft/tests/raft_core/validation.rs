@@ -11,6 +11,7 @@ use raftbank_raft::{
     RequestVoteReply, Rng, Role, Round, ServerId, Snapshot, Span, StartError, Stored, StoredError,
     Term, Time, TryProposeError, Writes,
 };
+use std::assert_matches;
 use test_effort::effort;
 
 type Server = Raft<Proposal>;
@@ -268,7 +269,7 @@ fn a_reply_about_something_that_was_never_sent_changes_no_progress() {
     raft.try_propose(entry(2)).unwrap();
     let flows = |raft: &Server| [2, 3].map(|peer| raft.progress(id(peer)).unwrap().flow().clone());
     let before = flows(&raft);
-    assert!(matches!(before, [Flow::Snapshot { .. }, Flow::Replicate { .. }]));
+    assert_matches!(before, [Flow::Snapshot { .. }, Flow::Replicate { .. }]);
     for (from, reply) in [
         (2, has_bytes(4, 4)),
         (2, has_bytes(5, 5)),

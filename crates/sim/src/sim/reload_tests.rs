@@ -9,6 +9,7 @@ use raftbank_bank::base::{AccountId, ClientId, Index, Membership, Revision, Rule
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
+use std::assert_matches;
 
 /// The number of servers was lowered, but the disks were left as they were.
 #[test]
@@ -105,7 +106,7 @@ fn a_client_with_a_lost_or_outdated_record_pays_under_an_unused_number() {
             let mut simulation = start(Revision::CURRENT, disks);
             let (id, verdict) = pay(&mut simulation, 10);
             assert_eq!(id.seq, payments + 1);
-            assert!(matches!(verdict, Verdict::Committed { .. }), "{verdict:?}");
+            assert_matches!(verdict, Verdict::Committed { .. });
             assert_eq!(committed_balance(&simulation), Some(90 - 10 * payments));
             assert_eq!(simulation.checkers().violations().next(), None);
         }

@@ -5,6 +5,7 @@ use super::excerpt::Source;
 use super::*;
 use crate::truth::{Change, Leader, ProcessState};
 use raftbank_logs::{CauseKind, ClusterState, Health, ServerState};
+use std::assert_matches;
 
 fn seconds(from: u64, until: u64) -> Interval {
     from * SECOND_US..until * SECOND_US
@@ -84,7 +85,7 @@ fn each_false_claim_is_found() {
     ];
     for (expected, edit) in cases {
         let (found, _) = grade(edit);
-        assert!(matches!(&found[..], [only] if only.contains(expected)), "{expected}: {found:?}");
+        assert_matches!(&found[..], [only] if only.contains(expected), "{expected}: {found:?}");
     }
 }
 
@@ -104,7 +105,7 @@ fn a_maximum_must_cover_the_outage_before_the_first_line() {
         let window = claims.span.start..claims.span.start + 4000;
         claims.outages = vec![Outage { window, least_us: 0, most_us: Some(4000) }];
     });
-    assert!(matches!(&found[..], [only] if only.contains("at most")), "{found:?}");
+    assert_matches!(&found[..], [only] if only.contains("at most"));
 }
 
 #[test]
@@ -119,7 +120,7 @@ fn each_omission_is_found() {
     ];
     for (expected, edit) in cases {
         let (_, found) = grade(edit);
-        assert!(matches!(&found[..], [only] if only.contains(expected)), "{expected}: {found:?}");
+        assert_matches!(&found[..], [only] if only.contains(expected), "{expected}: {found:?}");
     }
 }
 

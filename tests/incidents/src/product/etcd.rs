@@ -99,6 +99,7 @@ fn check_version(output: &str) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn an_etcd_after_3_4_is_refused_for_text_logs() {
@@ -106,9 +107,9 @@ mod tests {
             |version: &str| check_version(&format!("etcd Version: {version}\nGit SHA: 0\n"));
         assert!(check("3.4.23").is_ok());
         for version in ["3.5.0", "3.10.1", "4.0.0-alpha.0"] {
-            assert!(matches!(check(version), Err(Error::NoTextLogs(found)) if found == version));
+            assert_matches!(check(version), Err(Error::NoTextLogs(found)) if found == version);
         }
-        assert!(matches!(check("next"), Err(Error::UnknownVersion(_))));
-        assert!(matches!(check_version(""), Err(Error::UnknownVersion(_))));
+        assert_matches!(check("next"), Err(Error::UnknownVersion(_)));
+        assert_matches!(check_version(""), Err(Error::UnknownVersion(_)));
     }
 }

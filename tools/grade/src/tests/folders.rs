@@ -2,6 +2,7 @@
 
 use super::archives::zipped;
 use super::*;
+use std::assert_matches;
 
 fn link(name: &str, option: usize, unix_seconds: u64) -> String {
     homework_link(name, vec![with_answer(of_course("terms"), option, unix_seconds)])
@@ -45,9 +46,7 @@ fn the_files_of_a_students_account_are_one_row_with_the_earlier_answer() {
             "{first}"
         );
         assert_eq!(class.rows()[1].name, "Eli");
-        assert!(
-            matches!(&class.remarks()[..], [extra, merged] if extra.contains(essay) && merged.contains(second))
-        );
+        assert_matches!(&class.remarks()[..], [extra, merged] if extra.contains(essay) && merged.contains(second));
     }
 }
 
@@ -63,7 +62,7 @@ fn a_folder_takes_in_the_files_without_work_but_joins_no_links() {
         let expected = ["1 of 1 right", "0 of 1 right", "cannot be read: it has no link"];
         assert_eq!(summaries(&class), expected);
         assert_eq!(class.rows()[0].short_notes, ["same name"]);
-        assert!(matches!(&class.remarks()[..], [extra] if extra.contains("/c:")));
+        assert_matches!(&class.remarks()[..], [extra] if extra.contains("/c:"));
     }
 }
 

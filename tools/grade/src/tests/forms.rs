@@ -3,6 +3,7 @@
 use super::*;
 use crate::{DecodeError, decode};
 use expect_test::expect;
+use std::assert_matches;
 
 /// Returns an export with `|` between its cells.
 fn export() -> String {
@@ -71,10 +72,7 @@ fn mail_with_commas_is_no_table() {
         link.replace('&', "&amp;"),
     ] {
         let rows = graded(&text).rows();
-        assert!(
-            matches!(&rows[..], [row] if row.cells.is_empty() && row.is_fully_read()),
-            "{text}"
-        );
+        assert_matches!(&rows[..], [row] if row.cells.is_empty() && row.is_fully_read(), "{text}");
     }
 }
 

@@ -7,6 +7,7 @@ use crate::merge;
 use crate::row::Totals;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use test_effort::effort;
@@ -197,7 +198,7 @@ fn check(class: &[Student], (evidence, files): (Evidence, Files)) {
             assert!(marks.contains(&student.earned()), "{number} lacks their marks: {csv}");
         }
         if evidence == Evidence::Account && !is_forwarding {
-            assert!(matches!(own[..], [row] if row.account.is_some()), "{number}: {csv}");
+            assert_matches!(own[..], [row] if row.account.is_some(), "{number}: {csv}");
         }
     }
 }

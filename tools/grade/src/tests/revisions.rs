@@ -87,7 +87,7 @@ fn generated_solutions_of_every_revision_keep_their_verdicts_exhaustively() {
                 // The releases up to revision 5 named none, and shared only solutions that had won.
                 if revision <= 5 && matches!(expected, Verdict::Solved(_)) {
                     let unnamed = verdict(entry.text(), &without_revision(&json, revision));
-                    assert!(matches!(unnamed, Verdict::Solved(_)), "{} {json}", entry.name);
+                    assert_matches!(unnamed, Verdict::Solved(_), "{} {json}", entry.name);
                     rescued += usize::from(verdict_in(&today, &solution) != expected);
                 }
             }
@@ -258,7 +258,7 @@ fn a_teachers_lesson_is_marked_on_the_revision_of_each_student() {
     for row in rows {
         let lesson = &row.lessons()[0];
         assert_eq!(lesson.marks, [Mark::Right], "{row:?}");
-        assert!(matches!(lesson.verdict, Verdict::Solved(_)), "{row:?}");
+        assert_matches!(lesson.verdict, Verdict::Solved(_), "{row:?}");
     }
 }
 

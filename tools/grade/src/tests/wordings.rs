@@ -1,6 +1,7 @@
 //! Tests that a teacher's lesson counts once, however it is reworded.
 
 use super::*;
+use std::assert_matches;
 
 const LESSON: &str = "title \"Week 3\"\ncluster servers=3 leader=S1\ncrash S2\nstep \"S2 has crashd.\"\n\
     predict \"Who leads?\"\nanswer \"S1\" if S1 leads\nanswer \"Nobody\" if no leader\nrun 10ms\n";
@@ -28,7 +29,7 @@ fn a_new_wording_gives_no_second_try_and_no_second_column() {
         let csv = class.csv();
         let lines: Vec<&str> = csv.lines().collect();
         assert!(lines[0].matches('[').count() == 1 && lines[2].ends_with(",0"), "{csv}");
-        assert!(matches!(&class.questions()[..], [only] if only.students() == 2));
+        assert_matches!(&class.questions()[..], [only] if only.students() == 2);
         assert!(class.remarks()[0].contains("count as one lesson"));
     }
 }

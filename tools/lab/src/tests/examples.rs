@@ -4,6 +4,7 @@ use super::{logs, server};
 use crate::{Election, Layout, Logs, Occurrence, Repair, RepairError, Reply, Safety, words};
 use raftbank_raft::Position;
 use raftbank_raft::base::{Index, Term};
+use std::assert_matches;
 
 fn answers(logs: &Logs) -> (String, u64) {
     (words::names(logs.layout(), &logs.electable()), Safety::of(logs).unwrap().index().0)
@@ -16,7 +17,7 @@ fn the_figures_of_the_paper() {
     let figure_8e = logs("1 2 4; 1 2 4; 1 2 4; 1; 1 3");
     assert_eq!(answers(&figure_8e), ("S1, S2 and S3".to_owned(), 3));
     for figure in [Logs::figure_7(), Logs::figure_8(), figure_8e] {
-        assert!(matches!(Occurrence::of(&figure), Occurrence::Possible(_)), "{figure:?}");
+        assert_matches!(Occurrence::of(&figure), Occurrence::Possible(_), "{figure:?}");
     }
 }
 

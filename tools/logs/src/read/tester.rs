@@ -270,6 +270,7 @@ fn is_debug_output(message: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn mark(text: &str) -> Option<TestMarker> {
         let mut mark = None;
@@ -297,7 +298,7 @@ mod tests {
         }
         for line in ["Test (3A): one (reliable network)...", "Two clients (unreliable network)..."]
         {
-            assert!(matches!(mark(line), Some(TestMarker::Title { .. })), "{line}");
+            assert_matches!(mark(line), Some(TestMarker::Title { .. }), "{line}");
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::analyze;
 use crate::Health;
+use std::assert_matches;
 
 /// A member that has learned of its leader.
 const FOLLOWER: &str = "\
@@ -39,10 +40,7 @@ fn an_error_in_any_loggers_style_is_quoted_and_ends_the_all_clear() {
     ] {
         let text = format!("{FOLLOWER}{line}\n{line}\n");
         let errors = quoted(&text);
-        assert!(
-            matches!(&errors[..], [only] if only.starts_with("2× ") && only.contains("it broke")),
-            "{line}: {errors:?}"
-        );
+        assert_matches!(&errors[..], [only] if only.starts_with("2× ") && only.contains("it broke"), "{line}: {errors:?}");
         let diagnosis = &analyze(&text).diagnoses[0];
         assert!(diagnosis.headline.starts_with("The log has 2 errors that"), "{line}");
         assert!(!diagnosis.headline.contains("outage"), "{line}");

@@ -7,6 +7,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftbank_scenario::library::find;
 use raftbank_ui::features::lesson::CHANGES;
+use std::assert_matches;
 use std::cell::RefCell;
 
 fn own_script() -> String {
@@ -49,9 +50,7 @@ fn a_damaged_link_says_so_beside_the_unchanged_script() {
     let link = Experiment::of(&own_script(), true).fragment();
     let opened = Experiment::open(&link[..link.len() - 9], &typed(&["a draft"]));
     assert_eq!(&*opened.script, FIGURE_2);
-    assert!(
-        matches!(opened.phase, Phase::Unchanged { bad_link: Some(why) } if why.contains("missing"))
-    );
+    assert_matches!(opened.phase, Phase::Unchanged { bad_link: Some(why) } if why.contains("missing"));
 }
 
 #[test]

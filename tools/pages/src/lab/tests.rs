@@ -3,6 +3,7 @@
 use super::{Change, Lab, Question, Quiz};
 use raftbank_bank::base::{ServerId, Term};
 use raftbank_lab::{Backup, MAX_ENTRIES, Notation, ReadError};
+use std::assert_matches;
 
 fn server(number: u8) -> ServerId {
     ServerId::new(number).unwrap()
@@ -154,7 +155,7 @@ fn fast_backup_needs_fewer_rejections() {
 #[test]
 fn an_ambiguous_paste_is_loaded_once_a_reading_is_chosen() {
     let text = "7 8 9; 2; 2 2 3; 2 2 6";
-    assert!(matches!(Lab::paste(text, &[]), Err(ReadError::Ambiguous(_))));
+    assert_matches!(Lab::paste(text, &[]).err(), Some(ReadError::Ambiguous(_)));
     let mut lab = Lab::paste(text, &[Notation::Heading]).unwrap();
     assert!(lab.reading.as_ref().unwrap().starts_with("Read as 3 logs from index 7"));
     lab.apply(Change::Ask(Question::Safety));

@@ -10,6 +10,7 @@ use crate::child::output;
 use crate::tools::Need;
 use raftbank_host::{Server, Site};
 use serde_json::json;
+use std::assert_matches;
 use std::io::{Cursor, Write};
 use tempfile::TempDir;
 use zip::ZipWriter;
@@ -95,7 +96,7 @@ fn versions() -> Vec<String> {
 fn a_machine_without_a_browser_gets_both_programs_but_only_with_consent() {
     on_bare_machine(&[], || {
         let site = StandIn::start();
-        assert!(matches!(site.offer(Consent::Denied), Err(DownloadError::Declined)));
+        assert_matches!(site.offer(Consent::Denied), Err(DownloadError::Declined));
         assert!(!tools_folder().unwrap().exists());
 
         thread::scope(|scope| {
@@ -227,7 +228,7 @@ fn a_curl_from_a_snap_is_passed_over() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("index.json");
         install_script("curl", "#!/bin/sh\n# This stands for /snap/bin/curl.\nexit 23\n");
-        assert!(matches!(fetch("address", &file), Err(DownloadError::NoClient)));
+        assert_matches!(fetch("address", &file), Err(DownloadError::NoClient));
 
         install_stand_in("wget", "from wget");
         fetch("address", &file).unwrap();

@@ -101,6 +101,7 @@ fn workspace_tables(manifest: &str) -> String {
 mod tests {
     use super::*;
     use crate::build_env::BuildEnv;
+    use std::assert_matches;
 
     #[test]
     fn every_bug_replaces_a_text_that_occurs_once_in_the_sources() {
@@ -118,7 +119,7 @@ mod tests {
         let bug = all_bugs().next().unwrap();
         for times in [0, 2] {
             let planted = with_bug(&bug.old.repeat(times), bug);
-            assert!(matches!(planted, Err(PlantedError::Stale { count, .. }) if count == times));
+            assert_matches!(planted, Err(PlantedError::Stale { count, .. }) if count == times);
         }
     }
 }

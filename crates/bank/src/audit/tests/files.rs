@@ -6,6 +6,7 @@ use crate::base::verdict::Verdict;
 use crate::base::{Index, Membership, Term};
 use crate::chain::{Block, Candidate, Header, genesis};
 use crate::sign::{BlockId, ElectionCertificate, Keyring};
+use std::assert_matches;
 use std::sync::Arc;
 
 fn changed(excerpt: &Excerpt, change: impl FnOnce(&mut Excerpt)) -> Excerpt {
@@ -146,5 +147,5 @@ fn a_chain_that_starts_with_a_change_cannot_claim_the_first_members() {
     let change = fixture.change(first, &joint, None);
     let chain = fixture.excerpt(&[], fixture.commit(&[(1, &change), (2, &change)]));
     let pruned = Excerpt { elections: vec![election(first)], blocks: vec![change], ..chain };
-    assert!(matches!(no_proof(&[&pruned]), NoProof::Members(_)));
+    assert_matches!(no_proof(&[&pruned]), NoProof::Members(_));
 }

@@ -1,6 +1,7 @@
 //! Tests that the journal repairs a browser crash but preserves manual edits.
 
 use super::*;
+use std::assert_matches;
 
 fn batch(whole: bool, writes: &[(&str, Option<&str>)]) -> Batch {
     let write = |(key, value): &(&str, Option<&str>)| match value {
@@ -147,7 +148,7 @@ fn batches_are_incremental_between_full_copies() {
 fn a_blocked_disk_is_neither_recovered_nor_compared() {
     for lists_keys in [false, true] {
         let mut disk = crate::disk::testing::Blocked { lists_keys };
-        assert!(matches!(missing(Vec::new(), &disk), Err(DiskError::Blocked { .. })));
-        assert!(matches!(recover(Vec::new(), &mut disk), Err(DiskError::Blocked { .. })));
+        assert_matches!(missing(Vec::new(), &disk), Err(DiskError::Blocked { .. }));
+        assert_matches!(recover(Vec::new(), &mut disk), Err(DiskError::Blocked { .. }));
     }
 }

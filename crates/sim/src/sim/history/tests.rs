@@ -11,6 +11,7 @@ use raftbank_bank::base::random::stream;
 use raftbank_bank::base::{AccountId, ClientId, ServerId, Span};
 use raftbank_bank::disk::{Disk, MemoryDisk};
 use rand::RngExt;
+use std::assert_matches;
 use test_effort::effort;
 
 /// Dense checkpoints, so that most seeks in a short random run start in its middle.
@@ -258,7 +259,7 @@ fn a_storage_edit_is_read_when_chaos_restarts_a_server() {
         run(&mut branches, &mut mirror, 10);
     }
     let edited = &branches.shown().world().actions()[1].action;
-    assert!(matches!(edited, Action::Edit { server, .. } if *server == id), "{edited}");
+    assert_matches!(edited, Action::Edit { server, .. } if *server == id, "{edited}");
     run(&mut branches, &mut mirror, 10);
     let node = branches.shown().world().node(id).expect("the server is in the cluster");
     let stopped = format!("{:?}", node.down());
@@ -287,7 +288,7 @@ fn acting_in_the_past_creates_a_branch() {
     look_at(&mut branches, Moment::Time(Time(1_500_000)));
     let refused =
         branches.act(Action::Restart { server: ServerId::new(1).expect("S1") }, &mut mirror);
-    assert!(matches!(refused, Err(BranchError::Act(_))), "{refused:?}");
+    assert_matches!(refused, Err(BranchError::Act(_)));
     assert_eq!(branches.iter().len(), 1, "a rejected action creates no branch");
 
     let id =

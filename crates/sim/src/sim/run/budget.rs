@@ -60,6 +60,7 @@ mod tests {
     use crate::sim::{ActError, Action, Config, Disks, LoadRate, Simulation, Stamped};
     use raftbank_bank::base::{ServerId, Time};
     use raftbank_bank::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
+    use std::assert_matches;
 
     fn replay(run: Run) -> Result<Replay, RunError> {
         let mut replay = run.replay()?;
@@ -81,7 +82,7 @@ mod tests {
     #[test]
     fn a_huge_disk_edit_cannot_inflate_every_restart_event() {
         let run = restarted_from(&"k".repeat(1 << 20), "");
-        assert!(matches!(replay(run), Err(RunError::Action(_, ActError::Edit))));
+        assert_matches!(replay(run), Err(RunError::Action(_, ActError::Edit)));
 
         let longest = restarted_from(&"k".repeat(KEY_LONGEST), &"v".repeat(VALUE_LONGEST));
         let replay = replay(longest).expect("the longest edit is allowed");

@@ -5,6 +5,7 @@ use super::link::{self, LinkError, Packed};
 use super::*;
 use crate::sim::{Action, swarm};
 use raftbank_bank::base::{Hash, ServerId, Span};
+use std::assert_matches;
 use test_effort::effort;
 
 fn sealed(run: &Run) -> Run {
@@ -91,7 +92,7 @@ fn the_initial_view_is_saved_and_bounded() {
     assert_eq!(Run::from_json(&named.to_json()), Err(RunError::Text("name", MAX_NAME)));
     let caption = Some("x".repeat(MAX_CAPTION + 1));
     let captioned = Run { initial_view: InitialView { caption, ..InitialView::default() }, ..run };
-    assert!(matches!(Run::from_json(&captioned.to_json()), Err(RunError::Text("caption", _))));
+    assert_matches!(Run::from_json(&captioned.to_json()), Err(RunError::Text("caption", _)));
 }
 
 #[test]
@@ -114,14 +115,14 @@ fn a_diverging_run_is_reported_and_replays_by_its_times() {
     while !replay.advance(100).unwrap() {}
     assert_eq!(replay.simulation().world().now(), run.until);
     assert_eq!(replay.simulation().world().actions().len(), 2);
-    assert!(matches!(replay.finding(), Finding::Differs { skipped: 0, .. }));
+    assert_matches!(replay.finding(), Finding::Differs { skipped: 0, .. });
 
     let mut other = run.clone();
     other.actions.insert(1, other.actions[0].clone());
-    assert!(matches!(replayed(other.clone()).unwrap_err(), RunError::Action(..)));
+    assert_matches!(replayed(other.clone()).unwrap_err(), RunError::Action(..));
     let mut replay = other.replay_sealing().unwrap().by_times();
     while !replay.advance(100).unwrap() {}
-    assert!(matches!(replay.finding(), Finding::Differs { skipped: 1, .. }));
+    assert_matches!(replay.finding(), Finding::Differs { skipped: 1, .. });
 }
 
 #[test]
@@ -232,7 +233,7 @@ fn versions_are_read_up_to_our_own() {
     assert!(message.contains("version 5") && message.contains("up to 4"), "{message}");
     assert_eq!(Run::from_json(&version("\"version\":0")), Err(RunError::Version(0)));
     for wrong in ["\"version\":-1", "\"version\":\"3\"", "\"version\":1e99", "\"versio\":3"] {
-        assert!(matches!(Run::from_json(&version(wrong)), Err(RunError::Malformed(_))), "{wrong}");
+        assert_matches!(Run::from_json(&version(wrong)), Err(RunError::Malformed(_)), "{wrong}");
     }
 }
 
@@ -263,7 +264,7 @@ fn broken_links_are_refused_with_a_reason() {
     assert_eq!(link::read(&code.replacen("2.", "3.", 1)), Err(LinkError::Form("3".to_owned())));
     assert_eq!(link::read("2.A"), Err(LinkError::Damaged));
     assert_eq!(link::read("2."), Err(LinkError::Damaged));
-    assert!(matches!(link::read(""), Err(LinkError::Run(RunError::Malformed(_)))));
+    assert_matches!(link::read(""), Err(LinkError::Run(RunError::Malformed(_))));
 }
 
 #[test]
@@ -272,7 +273,7 @@ fn a_decompression_bomb_is_rejected() {
     assert!(bomb.len() < 40_000, "{} bytes make too many", bomb.len());
     assert_eq!(link::read(&link::pack(&bomb)), Err(LinkError::TooLarge));
     let large = miniz_oxide::deflate::compress_to_vec(&vec![b' '; link::MAX_INFLATED], 10);
-    assert!(matches!(link::read(&link::pack(&large)), Err(LinkError::Run(_))));
+    assert_matches!(link::read(&link::pack(&large)), Err(LinkError::Run(_)));
 }
 
 #[test]

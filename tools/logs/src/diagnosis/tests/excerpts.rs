@@ -2,6 +2,7 @@
 
 use super::{analyze_files, outages_ms};
 use crate::{Analysis, Diagnosis, Health, Outcome, ServerState};
+use std::assert_matches;
 
 /// The lines of one file, as (millisecond, message).
 type Lines<'a> = [(u32, &'a str)];
@@ -46,7 +47,7 @@ fn an_outage_has_a_maximum_only_after_a_sign_of_a_leader() {
     assert_eq!(outages_ms(&excerpt), [(0, None)]);
     assert!(excerpt.headline.starts_with("The log reader cannot tell how long"), "{excerpt:?}");
     let whole = diagnose(&[&[FOLLOWS, WINS].concat()]);
-    assert!(matches!(outages_ms(&whole)[..], [(0, Some(2000..))]), "{whole:?}");
+    assert_matches!(outages_ms(&whole)[..], [(0, Some(2000..))], "{whole:?}");
 }
 
 #[test]

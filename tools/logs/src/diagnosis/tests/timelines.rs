@@ -5,6 +5,7 @@ use crate::diagnosis::lengths::bounds;
 use crate::{Analysis, CauseKind, ClusterState, Diagnosis, Health, ServerState};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use std::assert_matches;
 
 /// The lines of the Nomad servers 1 to 3, as (millisecond, server, abbreviation).
 type Lines<'a> = [(u32, u8, &'a str)];
@@ -138,7 +139,7 @@ fn an_outage_without_an_end_has_no_greatest_length() {
 #[test]
 fn an_outage_without_a_beginning_has_no_greatest_length() {
     let diagnosis = diagnose(&[REPLACED], &[2]);
-    assert!(matches!(outages_ms(&diagnosis)[..], [(_, None)]), "{diagnosis:?}");
+    assert_matches!(outages_ms(&diagnosis)[..], [(_, None)], "{diagnosis:?}");
 }
 
 #[test]

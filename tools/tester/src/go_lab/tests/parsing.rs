@@ -5,6 +5,7 @@ use crate::go_lab::RecordingError;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use std::assert_matches;
 
 /// An append as Go 1.19 encodes it. Its first command defines a type in the middle of the value.
 const APPEND: &str = "\
@@ -81,9 +82,9 @@ fn a_killed_leader_that_keeps_the_rest_quiet_is_named() {
 #[test]
 fn a_sender_is_never_guessed() {
     for lines in ["add 0 2", "connect 4 1;send 4 0, A;arrive 0 1"] {
-        assert!(matches!(Recording::parse(&file(lines)), Err(RecordingError::UnknownSender)));
+        assert_matches!(Recording::parse(&file(lines)), Err(RecordingError::UnknownSender));
     }
-    assert!(matches!(Recording::parse(&file("send 1 9, A")), Err(RecordingError::Damaged(9))));
+    assert_matches!(Recording::parse(&file("send 1 9, A")), Err(RecordingError::Damaged(9)));
 }
 
 proptest! {

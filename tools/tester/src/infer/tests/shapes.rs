@@ -2,6 +2,7 @@
 
 use crate::infer::rpc::*;
 use crate::protocol::Body;
+use std::assert_matches;
 
 fn shape(body: &str) -> Shape {
     recognise(&Body::parse(serde_json::from_str(body).unwrap()).unwrap())
@@ -40,7 +41,7 @@ fn pre_votes_are_recognised_by_a_type_or_a_flag() {
         let reply = format!(r#"{{{mark},"term":2,"granted":true}}"#);
         assert_eq!(shape(&reply), Shape::PreVote(PreVote::Reply(Some(true))), "{mark}");
     }
-    assert!(matches!(shape(r#"{"term":2,"granted":true,"PreVote":false}"#), Shape::Reply(_)));
+    assert_matches!(shape(r#"{"term":2,"granted":true,"PreVote":false}"#), Shape::Reply(_));
 }
 
 #[test]
@@ -72,7 +73,7 @@ fn whatever_else_has_a_term_is_unknown() {
         r#"{"term":"2","success":true}"#,
         r#"{"term":2,"success":false,"vote_granted":false,"prev_log_index":0}"#,
     ] {
-        assert!(matches!(shape(body), Shape::Unknown(_)), "{body}");
+        assert_matches!(shape(body), Shape::Unknown(_), "{body}");
     }
     assert_eq!(shape(r#"{"type":"write","key":0,"value":1}"#), Shape::Other);
 }

@@ -4,6 +4,7 @@
 use super::*;
 use crate::sim::Simulation;
 use raftbank_bank::channel::{DELAY_LONGEST, RATE_HIGHEST, Settings};
+use std::assert_matches;
 
 fn without(rule: Rule) -> Config {
     Config { rules: Rules::ALL_ON.without(rule), ..Config::default() }
@@ -67,7 +68,7 @@ fn the_seed_of_a_failure_finds_it_again() {
     let mut last = None;
     let again =
         search(&config, found.seed..found.seed + 1, &mut |progress| last = Some(progress)).unwrap();
-    assert!(matches!(last, Some(Progress::Shrinking { .. })), "{last:?}");
+    assert_matches!(last, Some(Progress::Shrinking { .. }));
     assert_eq!(again, Outcome { tried: 1, cut_short: 0, found: Some(found) });
 }
 
@@ -142,5 +143,5 @@ fn runs_with_too_many_steps_are_counted() {
 #[test]
 fn invalid_settings_are_refused() {
     let outcome = search(&Config { servers: 0, ..Config::default() }, 0..1, &mut |_| {});
-    assert!(matches!(outcome, Err(SearchError::Config(error)) if error.field == "servers"));
+    assert_matches!(outcome, Err(SearchError::Config(error)) if error.field == "servers");
 }

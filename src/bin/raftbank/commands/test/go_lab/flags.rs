@@ -74,6 +74,7 @@ fn split(word: &str) -> Option<(&str, Option<&str>)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn flags(line: &str) -> Result<String, LabError> {
         Ok(Flags::new(line.split(' ').map(OsString::from).collect())?.with_defaults().join(" "))
@@ -90,10 +91,7 @@ mod tests {
         for line in
             ["-json", "-run 3B --overlay=x", "-test.v=false", "-coverpkg=x", "3B", "-run=3B ./..."]
         {
-            assert!(
-                matches!(flags(line), Err(LabError::Flag(word) | LabError::NotAFlag(word)) if line.ends_with(&word)),
-                "{line}"
-            );
+            assert_matches!(flags(line), Err(LabError::Flag(word) | LabError::NotAFlag(word)) if line.ends_with(&word), "{line}");
         }
     }
 }
