@@ -12,7 +12,7 @@ fn excerpts(page: &str) -> Vec<(&str, Vec<&str>)> {
     let mut lines = page.lines();
     while let Some(line) = lines.next() {
         if line.starts_with("```") {
-            let file = caption.strip_prefix("In `").and_then(|rest| rest.strip_suffix("`:"));
+            let file = caption.strip_circumfix("In `", "`:");
             let file = file.unwrap_or_else(|| panic!("no file is named in '{caption}'"));
             excerpts.push((file, lines.by_ref().take_while(|line| *line != "```").collect()));
             caption = "";

@@ -39,7 +39,7 @@ type Color = Srgb<f32>;
 fn colors() -> BTreeMap<String, [Color; 2]> {
     let declarations = TOKENS.split(';').filter_map(|declaration| {
         let (name, value) = declaration.rsplit_once("--")?.1.split_once(':')?;
-        let pair = value.trim().strip_prefix("light-dark(")?.strip_suffix(')')?;
+        let pair = value.trim().strip_circumfix("light-dark(", ')')?;
         let (light, dark) = pair.split_once(',')?;
         Some((name.to_owned(), [color(light), color(dark)]))
     });

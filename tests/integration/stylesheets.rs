@@ -74,7 +74,7 @@ fn font_sizes(declarations: &str) -> Vec<&str> {
 /// scales as a whole, and the projector multiplies its own unit.
 fn is_on_scale(size: &str) -> bool {
     let number = |text: &str| text.parse::<f64>().ok();
-    let multiple = size.strip_prefix("calc(").and_then(|rest| rest.strip_suffix(" * var(--u))"));
+    let multiple = size.strip_circumfix("calc(", " * var(--u))");
     let pixels = size.strip_suffix("px").and_then(number);
     match pixels.or(multiple.and_then(number).map(|factor| 16.0 * factor)) {
         Some(pixels) => FONT_SIZES.contains(&pixels),
@@ -109,7 +109,7 @@ fn faults(name: &str, sheet: &str) -> BTreeSet<&'static str> {
                 part.split(['(', '[']).next().unwrap().split(['.', ':']).collect();
             check(
                 "repeats a class",
-                own_names.windows(2).any(|pair| pair[0] == pair[1] && !pair[0].is_empty()),
+                own_names.array_windows().any(|[one, next]| one == next && !one.is_empty()),
             );
             // Chromium would restyle much of the page whenever a node is added.
             let is_page = own_names.iter().any(|own| ROOTS.contains(own));

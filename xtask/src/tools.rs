@@ -213,7 +213,7 @@ fn fast_bindgen(root: &Path) -> Result<Tool> {
 
 fn locked_version<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
     let mut lines = lock.lines().skip_while(|line| *line != format!("name = \"{package}\""));
-    lines.nth(1)?.strip_prefix("version = \"")?.strip_suffix('"')
+    lines.nth(1)?.strip_circumfix("version = \"", '"')
 }
 
 fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<()> {

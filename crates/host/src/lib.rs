@@ -15,7 +15,6 @@ pub use site::{NO_WORKER, Site};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use std::convert::Infallible;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
 use std::sync::Arc;
 use std::time::Duration;
@@ -84,8 +83,7 @@ async fn accept(listener: tokio::net::TcpListener, site: Arc<Site>) {
             continue;
         };
         let site = site.clone();
-        let service =
-            service_fn(move |request| future::ready(Ok::<_, Infallible>(site.respond(&request))));
+        let service = service_fn(move |request| future::ready(Ok::<_, !>(site.respond(&request))));
         // With a timer, hyper closes connections that send no request.
         tokio::spawn(
             http1::Builder::new()

@@ -126,7 +126,7 @@ impl Link {
 impl LinkOptions {
     /// Returns the options of the first link in a text.
     pub fn find(text: &str) -> Self {
-        first_link(text).map(|(_, options)| options).unwrap_or_default()
+        first_link(text).map_or_default(|(_, options)| options)
     }
 }
 

@@ -294,5 +294,5 @@ fn describe(id: ServerId, server: Option<&Server>) -> String {
 }
 
 fn requests(world: &World, client: ClientId) -> Vec<&RequestState> {
-    world.client(client).map(|client| client.requests()).unwrap_or_default()
+    world.client(client).map_or_default(|client| client.requests())
 }

@@ -19,7 +19,7 @@ const LABEL_LETTERS_MAX: usize = 4;
 pub(super) fn lesson_statement(
     cursor: &mut Cursor<'_>,
 ) -> Result<Option<Statement>, ScenarioError> {
-    let word = cursor.peek().map(|word| word.text).unwrap_or_default();
+    let word = cursor.peek().map_or_default(|word| word.text);
     let keyword_and_text = |cursor: &mut Cursor<'_>, expected: &str| {
         cursor.word(expected)?;
         quoted_text(cursor, expected)

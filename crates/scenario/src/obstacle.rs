@@ -140,7 +140,7 @@ fn cause_of_wait(world: &World) -> String {
 /// Says whether a request was made, and what its client was told.
 fn answer(world: &World, id: RequestId) -> String {
     let client = id.client;
-    let requests = world.client(client).map(|client| client.requests()).unwrap_or_default();
+    let requests = world.client(client).map_or_default(|client| client.requests());
     let request = requests.iter().find(|request| request.request.id == id);
     match request.map(|request| &request.status) {
         None => format!("{client} has asked for nothing."),

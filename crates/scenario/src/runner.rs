@@ -86,7 +86,7 @@ fn with_cause(error: ScenarioError, scenario: &Scenario, player: Option<&Player>
 }
 
 fn with_transcript(mut error: ScenarioError, player: Option<&mut Player>) -> ScenarioError {
-    let lines = player.map(Player::take_output).unwrap_or_default();
+    let lines = player.map_or_default(Player::take_output);
     if !lines.is_empty() {
         error.message = format!("{}\nbefore that:\n  {}", error.message, lines.join("\n  "));
     }

@@ -214,7 +214,7 @@ impl Grading {
             violation: unfair.or_else(|| attempt.clone().count(actions)),
             attempt,
             recheck: None,
-            past: set_up.map(|set_up| set_up.past.clone()).unwrap_or_default(),
+            past: set_up.map_or_default(|set_up| set_up.past.clone()),
             playback,
         })
     }

@@ -316,8 +316,7 @@ impl<'a> RequestHistory<'a> {
     /// Returns a sentence suffix that names the user's `delay` actions on a message, if any.
     fn held_back(&self, arrival: Option<&Event>) -> String {
         let envelope = arrival.and_then(|event| event.kind.envelope());
-        let delays =
-            envelope.map(|envelope| self.context.delays(envelope.message)).unwrap_or_default();
+        let delays = envelope.map_or_default(|envelope| self.context.delays(envelope.message));
         delays.iter().map(|delay| format!(", delayed by `{}`", delay.action)).collect()
     }
 

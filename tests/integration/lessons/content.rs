@@ -209,9 +209,9 @@ fn every_server_and_client_in_a_sentence_is_highlighted() {
 fn crashes_restarts_and_payments_between_steps_are_announced() {
     check_each(|_, scenario| {
         for playback in prepared(scenario)?.runs() {
-            for pair in playback.steps.windows(2) {
-                let text = pair[1].text();
-                for stamped in &playback.run.actions[pair[0].stop.actions..pair[1].from.actions] {
+            for [before, step] in playback.steps.array_windows() {
+                let text = step.text();
+                for stamped in &playback.run.actions[before.stop.actions..step.from.actions] {
                     let who = match &stamped.action {
                         Action::Crash { .. } if text.contains("power fails") => continue,
                         Action::Crash { server }

@@ -262,8 +262,7 @@ fn lesson_columns(rows: &[Row]) -> Vec<Column> {
                 row.lessons()
                     .iter()
                     .find(|lesson| heading_of[&*lesson.name] == name)
-                    .map(cell)
-                    .unwrap_or_default()
+                    .map_or_default(cell)
             })
         };
         columns.push(column(name, |lesson| match (&lesson.verdict, lesson.marks.is_empty()) {

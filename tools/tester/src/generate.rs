@@ -399,9 +399,9 @@ mod tests {
         };
         let items = settings.plan(0).items;
         assert!(items.len() >= 7);
-        for pair in items.windows(2) {
-            let length = pair[0].action.duration_ms();
-            let pause = pair[1].at_ms - pair[0].at_ms - length;
+        for pair @ [one, next] in items.array_windows() {
+            let length = one.action.duration_ms();
+            let pause = next.at_ms - one.at_ms - length;
             assert!([length, pause].iter().all(|ms| (1_500..=4_500).contains(ms)), "{pair:?}");
         }
     }

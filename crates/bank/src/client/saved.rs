@@ -40,7 +40,7 @@ impl Saved {
             return Err(Inconsistency::TooManyUnanswered(self.unanswered.len()));
         }
         self.unanswered.iter().try_for_each(|request| self.check_request(client, request))?;
-        if self.unanswered.windows(2).any(|two| two[0].id.seq >= two[1].id.seq) {
+        if self.unanswered.array_windows().any(|[one, next]| one.id.seq >= next.id.seq) {
             return Err(Inconsistency::Unordered);
         }
         Ok(())

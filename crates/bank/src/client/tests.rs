@@ -146,7 +146,7 @@ fn every_server_is_tried_before_any_is_retried() {
     for round in tried.chunks(9) {
         assert_eq!(round.iter().copied().collect::<Set<_>>().len(), 9, "{round:?}");
     }
-    assert!(tried.windows(2).all(|pair| pair[0] != pair[1]), "{tried:?}");
+    assert!(tried.array_windows().all(|[one, next]| one != next), "{tried:?}");
 }
 
 #[test]

@@ -126,9 +126,8 @@ fn describe_client_event(client_event: &client::Event) -> String {
 
 /// Describes the reply to request `seq`. `payer` names the account if funds were insufficient.
 fn answer(seq: u64, verdict: &Verdict, payer: &str) -> String {
-    let refusal = refusals::of_verdict(*verdict)
-        .map(|reason| format!("refused: {reason}"))
-        .unwrap_or_default();
+    let refusal =
+        refusals::of_verdict(*verdict).map_or_default(|reason| format!("refused: {reason}"));
     match verdict {
         Verdict::Committed { height } => format!("#{seq} is committed in block {height}"),
         Verdict::Refused { height, refusal: Refusal::InsufficientFunds { balance } } => {

@@ -3,7 +3,6 @@
 use super::{Digest, Span};
 use rand::rngs::ChaCha8Rng;
 use rand::{RngExt, SeedableRng, TryRng};
-use std::convert::Infallible;
 
 /// A seeded random number generator (ChaCha8) that gives the same numbers on every machine.
 ///
@@ -27,17 +26,17 @@ impl Clone for Rng {
 
 /// The raw draws. `rand::RngExt` builds ranges on top of them.
 impl TryRng for Rng {
-    type Error = Infallible;
+    type Error = !;
 
-    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+    fn try_next_u32(&mut self) -> Result<u32, !> {
         self.0.try_next_u32()
     }
 
-    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+    fn try_next_u64(&mut self) -> Result<u64, !> {
         self.0.try_next_u64()
     }
 
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), !> {
         self.0.try_fill_bytes(bytes)
     }
 }

@@ -128,7 +128,7 @@ impl Cluster {
         let now = self.now;
         let server = self.server(id);
         let Disk { hard_state, snapshot, log } = server.disk.clone();
-        server.state = snapshot.as_ref().map(state_of).unwrap_or_default();
+        server.state = snapshot.as_ref().map_or_default(state_of);
         server.raft = Some(Raft::new(config, hard_state, snapshot, log, rng, now));
         let disk = show::disk(&self.servers[&id].disk);
         self.trace.push(format!("{id} starts with {disk}"));

@@ -89,7 +89,7 @@ impl ScriptRunner {
     }
 
     fn inspect(&mut self, id: ServerId) {
-        let lines = self.cluster.raft(id).map(show::details).unwrap_or_default();
+        let lines = self.cluster.raft(id).map_or_default(show::details);
         self.cluster.trace.extend(lines);
     }
 

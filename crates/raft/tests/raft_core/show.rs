@@ -138,7 +138,7 @@ pub(crate) fn server(id: ServerId, raft: Option<&Raft<Proposal>>, stored: &Disk)
         Index::ZERO => String::new(),
         since => format!(", of {} since {since}", raft.membership()),
     };
-    let replaced = raft.snapshot().map(|latest| snapshot(latest) + ", ").unwrap_or_default();
+    let replaced = raft.snapshot().map_or_default(|latest| snapshot(latest) + ", ");
     let log = entries(raft.log().iter());
     format!("{id} {role} term {term}, {known}{members}: {replaced}{log}")
 }

@@ -108,9 +108,8 @@ fn without_comment(text: &str) -> &str {
 fn without_brackets(text: &str) -> &str {
     let listed = text.trim().trim_end_matches([',', ';']);
     let mut brackets = [('(', ')'), ('[', ']'), ('{', '}')].into_iter();
-    let bracketed =
-        brackets.find_map(|(open, close)| listed.strip_prefix(open)?.strip_suffix(close));
-    let quoted = text.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    let bracketed = brackets.find_map(|(open, close)| listed.strip_circumfix(open, close));
+    let quoted = text.trim().strip_circumfix('"', '"');
     bracketed.or(quoted.filter(|inner| !inner.is_empty() && !inner.contains('"'))).unwrap_or(text)
 }
 
@@ -186,7 +185,7 @@ fn words_as_cells(words: Vec<String>) -> Vec<String> {
 
 fn cleaned(cell: &str) -> String {
     let cell = cell.trim();
-    let cell = cell.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(cell);
+    let cell = cell.strip_circumfix('\'', '\'').unwrap_or(cell);
     // NumPy writes 10 as `1.000000000000000000e+01`. A spreadsheet's `1.23E+11` has lost digits.
     let has_all_digits = cell.split_once(['e', 'E']).is_some_and(|(digits, power)| {
         power.starts_with('+') && power.parse().is_ok_and(|power: usize| digits.len() > power + 1)

@@ -31,7 +31,7 @@ impl Json {
 
     /// Builds the tree of a text that is known to be valid JSON, at a nesting `depth`.
     fn of_valid(text: &str, depth: usize) -> Self {
-        let inside = |open, close| text.strip_prefix(open)?.strip_suffix(close);
+        let inside = |open, close| text.strip_circumfix(open, close);
         let child = |text| Self::of_valid(text, depth + 1);
         match (inside('[', ']'), inside('{', '}')) {
             (Some(items), _) if depth < DEPTH_MAX => {
@@ -98,7 +98,7 @@ impl Json {
 }
 
 pub(super) fn unquoted(text: &str) -> &str {
-    text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(text)
+    text.strip_circumfix('"', '"').unwrap_or(text)
 }
 
 /// Splits the inside of a valid array or object at its own commas and colons.

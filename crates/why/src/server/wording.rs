@@ -55,7 +55,7 @@ impl ServerStatus {
     pub fn role_captions(&self, is_partitioned: bool) -> Vec<String> {
         // There is one share for each set of voters: two during a membership change (joint
         // consensus), and none if the tally is unknown.
-        let shares = self.tally.as_ref().map(Tally::shares).unwrap_or_default();
+        let shares = self.tally.as_ref().map_or_default(Tally::shares);
         let owned = |forms: &[&str]| forms.iter().map(|form| (*form).to_owned()).collect();
         match (&self.activity, &shares[..]) {
             (Activity::Down(_) | Activity::Unknown, _) | (Activity::Candidate { .. }, []) => vec![],

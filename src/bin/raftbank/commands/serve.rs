@@ -5,7 +5,6 @@ pub(crate) use raftbank_host::Options as Arguments;
 use super::port::Port;
 use crate::support::terminal::{errln, outln};
 use raftbank_host::{HostError, NO_WORKER, Server, Site, open_browser};
-use std::convert::Infallible;
 use std::error::Error;
 use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener};
@@ -19,7 +18,7 @@ pub(crate) fn main(arguments: &Arguments) -> ExitCode {
     ExitCode::from(2)
 }
 
-fn serve(arguments: &Arguments) -> Result<Infallible, HostError> {
+fn serve(arguments: &Arguments) -> Result<!, HostError> {
     let listener = arguments.listen()?;
     arguments.notes(&listener).iter().for_each(|note| errln!("{note}"));
     let server = Server::start(Site::memory(page()), listener)?;
@@ -36,7 +35,7 @@ pub(crate) fn open_logs(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
     ExitCode::from(2)
 }
 
-fn serve_logs(port: u16, files: Vec<(String, Vec<u8>)>) -> Result<Infallible, Box<dyn Error>> {
+fn serve_logs(port: u16, files: Vec<(String, Vec<u8>)>) -> Result<!, Box<dyn Error>> {
     let token = format!("{:016x}{:016x}", getrandom::u64()?, getrandom::u64()?);
     let logs = files.into_iter().map(|(name, content)| (format!("logs/{token}/{name}"), content));
     let page = page().map(|(name, content)| (name.to_owned(), content.to_vec()));

@@ -9,7 +9,7 @@ const LIST: &str = "'raftbank run --list' names the lessons that it can play";
 
 /// Gives an error the tips that fit it, if there are any. `command` is the first argument.
 pub(super) fn with_tips(mut error: Error, command: &str) -> Error {
-    let argument = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    let argument = error.get(ContextKind::InvalidArg).map_or_default(ToString::to_string);
     let is_misspelt = error.get(ContextKind::SuggestedArg).is_some();
     let tips: &[&str] = match (error.kind(), command, argument.as_str()) {
         (ErrorKind::InvalidSubcommand, ..) => &[PAGE, SCENARIO],

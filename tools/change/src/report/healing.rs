@@ -50,9 +50,9 @@ impl Healing {
         let mut worlds = Vec::new();
         let max_rounds = stuck.round_ends.partition_point(|end| end - first <= MAX_TOLD_STEPS);
         let max_rounds = max_rounds.max(1);
-        for (round, bounds) in bounds.windows(2).enumerate() {
+        for (round, &[start, end]) in bounds.array_windows().enumerate() {
             let before = world.clone();
-            for &step in &healed.steps[bounds[0]..bounds[1]] {
+            for &step in &healed.steps[start..end] {
                 world.take(&mut replay.script, step)?;
                 worlds.extend((round < max_rounds).then(|| world.clone()));
             }

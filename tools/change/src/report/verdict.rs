@@ -123,7 +123,7 @@ pub(super) fn of_violation(violation: &Violation, values: &Values) -> (Property,
         }
         Violation::Stalled(stall) => (Property::Progress, of_stall(*stall)),
         Violation::Crashed { server, handler, crash } => {
-            let line = crash.line.map(|line| format!(", on line {line}")).unwrap_or_default();
+            let line = crash.line.map_or_default(|line| format!(", on line {line}"));
             (
                 Property::ScriptError,
                 format!("{} fails in {}{line}: {}.", name(server), handler.name(), crash.reason),

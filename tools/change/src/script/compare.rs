@@ -151,8 +151,8 @@ pub(super) fn contains(
 
 pub(super) fn sort(list: &mut Array) -> Result<(), HostError> {
     // If all neighbours can be compared, then any two elements can.
-    for pair in list.windows(2) {
-        order(&pair[0], &pair[1])?;
+    for [one, next] in list.array_windows() {
+        order(one, next)?;
     }
     list.sort_by(|left, right| order(left, right).unwrap_or(Ordering::Equal));
     Ok(())

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 /// The reason why a script can't be run. It says nothing about Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[error("{}{problem} {hint}", line.map(|line| format!("Line {line}: ")).unwrap_or_default())]
+#[error("{}{problem} {hint}", line.map_or_default(|line| format!("Line {line}: ")))]
 pub struct Mistake {
     /// The line, counted from 1, unless the mistake concerns the whole script.
     pub line: Option<usize>,

@@ -58,6 +58,6 @@ fn a_teachers_question_links_to_its_text_and_cannot_reorder_a_line() {
     assert!(tally.lesson.starts_with('[') && tally.text == "Who steps down?", "{tally:?}");
     let link = tally.link();
     let rest = format!("&revision={}&step=3&view=lecture", raftbank_bank::base::Revision::CURRENT);
-    let code = link.strip_prefix("#run=").unwrap().strip_suffix(&rest).unwrap();
+    let code = link.strip_circumfix("#run=", &rest).unwrap();
     assert_eq!(crate::code::read(code), Ok(text));
 }

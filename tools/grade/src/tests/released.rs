@@ -24,7 +24,7 @@ fn every_lesson_keeps_the_marks_of_its_old_answers_and_its_start() {
                 .filter(move |option| marks(position, *option).contains(&Mark::Right))
         });
         let start = lesson.challenge().map(|challenge| challenge.from);
-        let start = start.map(|from| format!(" {} {}", from.at, from.steps)).unwrap_or_default();
+        let start = start.map_or_default(|from| format!(" {} {}", from.at, from.steps));
         format!("{} {fingerprint} {:?}{start}", entry.name, Vec::from_iter(right))
     });
     assert_eq!(keys.collect::<Vec<_>>(), KEYS.lines().collect::<Vec<_>>());

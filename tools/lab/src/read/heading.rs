@@ -80,7 +80,7 @@ fn has_free_name(row: &Row) -> bool {
 }
 
 fn counts_up(numbers: &[u64]) -> bool {
-    numbers.windows(2).all(|pair| pair[1].checked_sub(pair[0]) == Some(1))
+    numbers.array_windows().all(|[one, next]| next.checked_sub(*one) == Some(1))
 }
 
 fn first_index(indexes: &[u64]) -> Result<Option<u64>, ReadError> {
@@ -155,7 +155,7 @@ fn is_first_row_heading(rows: &[Row], choices: &[Notation]) -> Result<bool, Read
     } else if rows.len() == 1 || !counts_up(&numbers) {
         return Ok(false);
     } else if first.is_above_rule {
-        let name = first.cells().first().map(|cell| token::join(cell)).unwrap_or_default();
+        let name = first.cells().first().map_or_default(|cell| token::join(cell));
         return Ok(!is_server_name(&name));
     } else if numbers.is_empty() || choices.contains(&Notation::Terms) {
         return Ok(false);

@@ -172,7 +172,7 @@ fn pair_notation(
     };
 
     // Ask the user, and explain both readings by the first entry.
-    let numbers = all().next().map(|entry| entry.numbers.clone()).unwrap_or_default();
+    let numbers = all().next().map_or_default(|entry| entry.numbers.clone());
     let (one, other) = (quote(numbers[0]), quote(numbers[1]));
     Err(ReadError::ambiguous(readings.map(|(notation, _)| {
         let meaning = match notation {

@@ -181,7 +181,8 @@ impl<'a> Server<'a> {
         let is_entry =
             |word: &Token| word.is_number() || word.is(Kind::Group) || is_blank(word.text);
         let has_entries = body.iter().any(is_entry);
-        let is_assignment = rest.windows(2).any(|pair| is_term(&pair[0]) && pair[1].text == "=");
+        let is_assignment =
+            rest.array_windows().any(|[word, mark]| is_term(word) && mark.text == "=");
         let is_repeated = rest.iter().filter(|token| is_term(token)).count() > 1;
         if is_repeated || (is_labelled && !has_entries && !is_assignment) {
             body = notes.take(rest, false);

@@ -110,7 +110,7 @@ fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Rec
     // come from several files.
     let count_regressions = |excerpts: &[Excerpt]| {
         let terms: Vec<_> = excerpts.iter().filter_map(|excerpt| excerpt.terms).collect();
-        terms.windows(2).filter(|pair| pair[1].0 < pair[0].1).count()
+        terms.array_windows().filter(|[(_, last), (next, _)]| next < last).count()
     };
     let mut sorted = excerpts.clone();
     sorted.sort_by_key(|excerpt| excerpt.first_us);

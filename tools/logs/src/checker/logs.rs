@@ -30,7 +30,7 @@ struct FirstSeen {
 
 impl Entries {
     pub(super) fn holders(&self, index: u64, term: u32) -> Servers {
-        self.0.get(&(index, term)).map(|first| first.holders).unwrap_or_default()
+        self.0.get(&(index, term)).map_or_default(|first| first.holders)
     }
 }
 

@@ -138,7 +138,7 @@ impl KnownLog {
     /// Returns the last entry that the server has sent, acknowledged or committed.
     pub(crate) fn last_used(&self) -> Position {
         let index = self.min_last_index;
-        self.get(index).map(|entry| Position { term: entry.term, index }).unwrap_or_default()
+        self.get(index).map_or_default(|entry| Position { term: entry.term, index })
     }
 
     /// Records that the log reaches at least `index`.

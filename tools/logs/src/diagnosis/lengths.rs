@@ -67,7 +67,7 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
     });
     let has_length = is_certain && (most_us.is_some() || !is_short);
     let length = if has_length { bounds(least_us, most_us) } else { None };
-    let caveats = most_us.map(|most_us| caveats(cx, least_us, most_us)).unwrap_or_default();
+    let caveats = most_us.map_or_default(|most_us| caveats(cx, least_us, most_us));
 
     // One server's time without a leader says more than the lower bound if it is much longer. If
     // it exceeds the upper bound, though, the others had a leader before that server did.
@@ -99,7 +99,7 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
         _ if is_short => None,
         _ => bounds(least_us, None),
     };
-    let known = known.map(|known| format!(" ({known})")).unwrap_or_default();
+    let known = known.map_or_default(|known| format!(" ({known})"));
     let witness =
         leaderless.map(|leaderless| format!(": {}", of_leaderless(cx, leaderless).text(cx)));
     format!("The log reader cannot tell {question}{known}{}.", witness.unwrap_or_default())
@@ -154,8 +154,7 @@ fn no_outage(cx: &RunContext) -> String {
     let Some(since) = first.and_then(|first| cx.log.contexts()[first.begin].time) else {
         return format!("{CANNOT_TELL}.");
     };
-    let gap =
-        unobserved(cx).map(|gap| format!(", but the log has a gap of {gap}")).unwrap_or_default();
+    let gap = unobserved(cx).map_or_default(|gap| format!(", but the log has a gap of {gap}"));
     match cx.setup_end {
         Some(_) => format!("The log reader found no outage after the first election{gap}."),
         None => format!("{CANNOT_TELL} before {since}. It found no later outage{gap}."),

@@ -225,7 +225,7 @@ impl<'a> RunContext<'a> {
 
     /// Formats a duration as ` in 3 s`, or as an empty string if it is unknown.
     pub(super) fn lasting(&self, preposition: &str, from: usize, until: usize) -> String {
-        self.span(from, until).map(|span| format!(" {preposition} {span}")).unwrap_or_default()
+        self.span(from, until).map_or_default(|span| format!(" {preposition} {span}"))
     }
 
     pub(super) fn name(&self, server: Server) -> &'a str {
@@ -269,7 +269,7 @@ impl<'a> RunContext<'a> {
 
     /// Formats terms as ` in terms 3 and 5`, or as an empty string if none is known.
     pub(super) fn in_terms(&self, terms: impl IntoIterator<Item = u32>) -> String {
-        self.terms(terms).map(|terms| format!(" in {terms}")).unwrap_or_default()
+        self.terms(terms).map_or_default(|terms| format!(" in {terms}"))
     }
 
     /// Returns the verb that describes a stop event, such as "shut down".

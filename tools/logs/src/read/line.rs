@@ -53,7 +53,7 @@ impl<'a> Fields<'a> {
 }
 
 fn string(raw: &str) -> Option<Cow<'_, str>> {
-    let content = raw.strip_prefix('"')?.strip_suffix('"')?;
+    let content = raw.strip_circumfix('"', '"')?;
     if content.contains('\\') {
         return serde_json::from_str(raw).ok().map(Cow::Owned);
     }

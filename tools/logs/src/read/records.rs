@@ -412,7 +412,6 @@ fn retain<T>(column: &mut Vec<T>, kept: &[bool]) {
 
 /// Returns the byte range of `part` within `text`, if it is a slice of it.
 fn span(text: &str, part: &str) -> Option<(u16, u16)> {
-    let start = part.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
-    let end = Some(start + part.len()).filter(|end| *end <= text.len())?;
-    Some((start.try_into().ok()?, end.try_into().ok()?))
+    let range = text.substr_range(part)?;
+    Some((range.start.try_into().ok()?, range.end.try_into().ok()?))
 }

@@ -34,7 +34,7 @@ pub(crate) fn time(log: &Log, event: usize) -> String {
 
 /// Formats an event's time with milliseconds. Empty if its line has no timestamp.
 pub(crate) fn exact_time(log: &Log, event: usize) -> String {
-    log.contexts()[event].time.map(|time| format!("{time:#}")).unwrap_or_default()
+    log.contexts()[event].time.map_or_default(|time| format!("{time:#}"))
 }
 
 /// Formats a line's location, such as `etcd-1.log:214`.

@@ -97,7 +97,7 @@ impl LoadedLog {
         let cited: BTreeSet<u32> = sources.map(|source| log.events[source.event].line).collect();
         let row = |(line, event): (u32, Option<usize>)| Row {
             line,
-            time: event.map(|event| cite::exact_time(log, event)).unwrap_or_default(),
+            time: event.map_or_default(|event| cite::exact_time(log, event)),
             location: cite::location(log, line),
             text: cite::message_or_line(log, line, event),
             role: match self.proof() {

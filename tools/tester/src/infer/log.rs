@@ -241,7 +241,7 @@ impl NodeLog {
         self.entries.insert(index, term);
         self.seen.insert((index, term));
         let node = self.node;
-        let value = request.map(|request| format!(" value={request}")).unwrap_or_default();
+        let value = request.map_or_default(|request| format!(" value={request}"));
         trace.add(Inferred, format_args!("STORE {node} index={index} term={term}{value}"));
     }
 

@@ -120,7 +120,7 @@ impl Clients {
         request.answer = Some(Answered { by, answer, line });
         if !answer.is_success() {
             let text = body.string("text");
-            let quote = text.map(|text| format!(", {:?}", excerpt(&text))).unwrap_or_default();
+            let quote = text.map_or_default(|text| format!(", {:?}", excerpt(&text)));
             self.last_errors.insert(by, (trace.now_ms, format!("{answer}{quote}")));
         }
         Ok(Some(*request))

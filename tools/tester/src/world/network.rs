@@ -123,7 +123,7 @@ impl Network {
 
     /// Returns the faults that explain a message which this link has just dropped.
     pub(super) fn causes_of_drop(&self, link: Link) -> impl Iterator<Item = FaultKind> + use<> {
-        let condition = self.links.get(&link).map(|(condition, _)| *condition).unwrap_or_default();
+        let condition = self.links.get(&link).map_or_default(|(condition, _)| *condition);
         let causes = [
             condition.is_partitioned.then_some(FaultKind::Partition),
             condition.is_cut.then_some(FaultKind::Cut),

@@ -27,5 +27,5 @@ pub(super) fn command(
 /// Runs the command, and returns what the test printed.
 pub(super) fn output(command: &mut Command) -> Result<String, PlantedError> {
     let output = command.output().map_err(|error| cannot_start(command, error))?;
-    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    Ok(String::from_utf8_lossy_owned(output.stdout))
 }

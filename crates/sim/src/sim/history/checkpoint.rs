@@ -245,15 +245,15 @@ mod tests {
     /// Returns the widest gap between checkpoints of the last hour, in turns.
     fn widest(positions: &[Position]) -> u64 {
         let (_, now) = positions[positions.len() - 1];
-        let pairs = positions.windows(2).filter(|pair| now.since(pair[1].1) <= RECENT);
-        pairs.map(|pair| pair[1].0 - pair[0].0).max().unwrap_or(0)
+        let pairs = positions.array_windows().filter(|[_, next]| now.since(next.1) <= RECENT);
+        pairs.map(|[one, next]| next.0 - one.0).max().unwrap_or(0)
     }
 
     #[test]
     fn a_short_run_keeps_every_checkpoint() {
         let (positions, _) = kept(&[(TURNS_BETWEEN, CHECKPOINTS_MAX as u64 - 1)]);
         assert_eq!(positions.len(), CHECKPOINTS_MAX);
-        assert!(positions.windows(2).all(|pair| pair[1].0 - pair[0].0 == TURNS_BETWEEN));
+        assert!(positions.array_windows().all(|[one, next]| next.0 - one.0 == TURNS_BETWEEN));
     }
 
     #[test]

@@ -62,9 +62,9 @@ fn server(id: ServerId, node: &Node) -> ServerStanding {
     ServerStanding {
         id,
         role: raft.map(|raft| raft.role()),
-        term: raft.map(|raft| raft.term()).unwrap_or_default(),
-        commit: raft.map(|raft| raft.commit()).unwrap_or_default(),
-        last: raft.map(|raft| raft.last_index()).unwrap_or_default(),
+        term: raft.map_or_default(|raft| raft.term()),
+        commit: raft.map_or_default(|raft| raft.commit()),
+        last: raft.map_or_default(|raft| raft.last_index()),
     }
 }
 

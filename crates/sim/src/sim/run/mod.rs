@@ -195,13 +195,12 @@ impl Run {
 
     /// Checks everything that can be checked without a replay.
     fn check(&self) -> Result<(), RunError> {
-        let in_order = |pair: &[Stamped]| {
-            pair[0].at <= pair[1].at && pair[0].after_steps <= pair[1].after_steps
-        };
+        let in_order =
+            |[one, next]: &[Stamped; 2]| one.at <= next.at && one.after_steps <= next.after_steps;
         let is_before_end =
             |last: &Stamped| last.at <= self.until.min(LATEST) && last.after_steps <= self.steps;
         let has_valid_end = self.until == OPEN_END || self.until <= LATEST;
-        if !self.actions.windows(2).all(in_order)
+        if !self.actions.array_windows().all(in_order)
             || !self.actions.last().is_none_or(is_before_end)
             || !has_valid_end
         {

@@ -154,7 +154,7 @@ impl SwarmRun {
 
     /// Returns the situations that were reached so far, if they are collected.
     pub(super) fn situations(&self) -> Set<Situation> {
-        self.observer.as_ref().map(|observer| observer.reached().clone()).unwrap_or_default()
+        self.observer.as_ref().map_or_default(|observer| observer.reached().clone())
     }
 
     /// Adds the checkers of a previous world, which then check this one too.

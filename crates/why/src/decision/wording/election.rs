@@ -212,7 +212,7 @@ impl Speaker<'_> {
             }
             None => FORGOTTEN.to_owned(),
         };
-        let lost = lost_terms.map(LostTerms::sentence).unwrap_or_default();
+        let lost = lost_terms.map_or_default(LostTerms::sentence);
         let statement = format!("{} the election for term {term}.", self.they("win", "won"));
         Wording::new(statement, format!("{} {lost}", votes.trim_end()).trim_end())
             .at_server(id)

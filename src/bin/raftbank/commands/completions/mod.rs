@@ -34,7 +34,7 @@ fn script(shell: Shell) -> String {
     let mut program = super::program().mut_subcommands(with_candidates);
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut program, "raftbank", &mut script);
-    let script = String::from_utf8_lossy(&script).into_owned();
+    let script = String::from_utf8_lossy_owned(script);
     let with_names = program
         .get_subcommands()
         .filter_map(|command| Some((command.get_name(), names_for(command)?.join(" "))));

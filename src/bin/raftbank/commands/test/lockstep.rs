@@ -82,6 +82,6 @@ impl Nodes for Pool<'_> {
     }
 
     fn last_notes(&self, node: Node) -> Vec<String> {
-        self.processes.get(&node).map(Process::last_notes).unwrap_or_default()
+        self.processes.get(&node).map_or_default(Process::last_notes)
     }
 }

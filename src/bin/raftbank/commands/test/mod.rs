@@ -88,7 +88,7 @@ fn init(starter: Starter) -> Result<ExitCode, Error> {
         io::ErrorKind::AlreadyExists => Error::Exists(file.into()),
         _ => Error::File(file.into(), error),
     })?;
-    let build = build.map(|build| format!("{build} && ")).unwrap_or_default();
+    let build = build.map_or_default(|build| format!("{build} && "));
     outln!("Wrote {file}. It has no Raft yet, so this finds a failure:\n");
     outln!("  {build}raftbank test --lockstep -- {command}");
     Ok(ExitCode::SUCCESS)

@@ -21,7 +21,7 @@ pub(super) fn text(summary: &Summary, files: Option<&Files>, command: &[OsString
         (Some(found), _) => vec![failure(found), plan(found)],
         (None, Some(doubt)) if summary.runs == 0 => vec![format!("Cannot tell: {doubt}.\n")],
         (None, doubt) => vec![
-            doubt.as_ref().map(|doubt| format!("Cannot tell: {doubt}.\n")).unwrap_or_default(),
+            doubt.as_ref().map_or_default(|doubt| format!("Cannot tell: {doubt}.\n")),
             limits(summary),
             passed(summary) + &faults(summary) + &leaders(summary) + &coverage(summary),
         ],

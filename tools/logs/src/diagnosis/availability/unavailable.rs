@@ -45,9 +45,7 @@ fn without_majority(cx: &RunContext) -> Vec<TimeRange> {
 
     // Go through them in order, and keep each stretch in which too many voters are out.
     let (mut out, mut ranges) = (Servers::default(), Vec::new());
-    for pair in changes.windows(2) {
-        let (_, is_out, event, server) = pair[0];
-        let (_, _, next, _) = pair[1];
+    for &[(_, is_out, event, server), (_, _, next, _)] in changes.array_windows() {
         out.set(server, is_out);
         if cx.lacks_majority(out, event) && cx.lacks_majority(out, next) {
             ranges.push(cx.range(event, next));

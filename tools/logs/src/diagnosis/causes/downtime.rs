@@ -78,7 +78,7 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
 /// States how long a server was down, and whether it announced that.
 pub(super) fn describe(cx: &RunContext, server: Server, downtime: &Downtime) -> Statement {
     let length = lengths::of_downtime(cx, downtime);
-    let length = length.map(|length| format!(" for {length}")).unwrap_or_default();
+    let length = length.map_or_default(|length| format!(" for {length}"));
     let name = cx.name(server);
     let Downtime { stop, known, restart, .. } = *downtime;
     let text = match (stop, restart) {
@@ -223,12 +223,11 @@ fn short_timeout(cx: &RunContext) -> Option<Explanation> {
     cx.run.speakers.iter().find_map(|server| {
         // An early timeout is a brief time with a leader, after which the server finds the same
         // leader again.
-        let pairs = cx.contact(server).led.windows(2);
-        let early = pairs.filter(|pair| {
-            let [before, after] = [0, 1].map(|side| cx.detail(pair[side].events[0]));
-            before.is_some() && before == after && pair[0].length_us() < SOON_US
+        let early = cx.contact(server).led.array_windows().filter(|[led, next]| {
+            let [before, after] = [led, next].map(|range| cx.detail(range.events[0]));
+            before.is_some() && before == after && led.length_us() < SOON_US
         });
-        let early: Vec<_> = early.map(|pair| pair[0]).collect();
+        let early: Vec<_> = early.map(|[led, _]| *led).collect();
         if early.len() < FALSE_ALARMS {
             return None;
         }

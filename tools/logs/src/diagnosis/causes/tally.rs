@@ -84,8 +84,7 @@ pub(super) fn of_period<'a>(
         }
         _ => false,
     };
-    let dropouts =
-        period.leadership.map(|leadership| silence::dropouts(cx, leadership)).unwrap_or_default();
+    let dropouts = period.leadership.map_or_default(|leadership| silence::dropouts(cx, leadership));
     let won = period.next.map(|next| next.term);
     let mut unanswered = BTreeSet::new();
     let tallies = period.failed.iter().map(|campaign| {

@@ -86,7 +86,7 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
         if is_start || is_lone_announcement {
             // A lone announcement takes nothing from a life that has a beginning of its own.
             let former = current.filter(|life| is_start || !life.is_new);
-            let events = former.map(|life| take_loading(log, life, at)).unwrap_or_default();
+            let events = former.map_or_default(|life| take_loading(log, life, at));
             lives.pop_if(|life| life.events.is_empty());
             let start = is_start.then_some(at);
             lives.push(Life { events, is_new: true, start, ..Life::default() });

@@ -62,9 +62,9 @@ fn assert_well_formed(analysis: &Analysis) {
     for (run, diagnosis) in analysis.report.log.runs().iter().zip(&analysis.diagnoses) {
         let Diagnosis { periods, account, causes, cluster, outages, .. } = diagnosis;
         assert!(periods.iter().all(|period| period.from_us <= period.until_us));
-        assert!(periods.windows(2).all(|pair| pair[0].until_us <= pair[1].from_us));
-        assert!(cluster.windows(2).all(|pair| pair[0].until_us == pair[1].from_us));
-        assert!(outages.windows(2).all(|pair| pair[0].until_us <= pair[1].from_us));
+        assert!(periods.array_windows().all(|[one, next]| one.until_us <= next.from_us));
+        assert!(cluster.array_windows().all(|[one, next]| one.until_us == next.from_us));
+        assert!(outages.array_windows().all(|[one, next]| one.until_us <= next.from_us));
         assert!(
             outages
                 .iter()

@@ -39,7 +39,7 @@ pub(super) fn read_files(files: &[(&str, &str)]) -> Log {
 pub(super) fn check_readings(text: &str, expected: Expect) {
     let log = read(text).expect("a line has an event");
     let readings = log.events.iter().enumerate().map(|(position, event)| {
-        let error = log.error_text(position).map(|error| format!(" <{error}>")).unwrap_or_default();
+        let error = log.error_text(position).map_or_default(|error| format!(" <{error}>"));
         format!("{}: {}{error}\n", event.line, log.reading(position))
     });
     expected.assert_eq(&String::from_iter(readings));

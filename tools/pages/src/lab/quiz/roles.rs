@@ -180,7 +180,7 @@ fn newest(logs: &Logs) -> ServerId {
 fn example_message(logs: &Logs, sender: ServerId) -> [String; 5] {
     let log = &logs[sender];
     let previous = last(&log[..usize::from(log.len() > 1)]);
-    let entry = log.get(previous.index.0 as usize).map(ToString::to_string).unwrap_or_default();
+    let entry = log.get(previous.index.0 as usize).map_or_default(ToString::to_string);
     let index = logs.layout().index(previous.index).to_string();
     let term = logs.highest_term().0.max(1).to_string();
     [term, index, previous.term.to_string(), entry, String::new()]

@@ -340,7 +340,7 @@ fn coverage(log: &Log) -> String {
     let formats: Vec<_> = log.formats().into_iter().map(|format| format.name()).collect();
     let (lines, skipped) = (thousands(log.line_count() as u64), thousands(log.skipped as u64));
     let formats = if formats.is_empty() { "none".to_owned() } else { list_or_nobody(formats) };
-    let zone = log.time_zone().map(|zone| format!(" {zone}")).unwrap_or_default();
+    let zone = log.time_zone().map_or_default(|zone| format!(" {zone}"));
     format!("Lines: {lines}, of which {skipped} were skipped. Format: {formats}.{zone}")
 }
 

@@ -289,7 +289,7 @@ fn the_timeline_covers_the_whole_log_and_seeks_to_its_lines() {
         timeline.leader_spans.iter().any(|span| span.rows == 2),
         "two led at once: {timeline:?}"
     );
-    assert!(timeline.leader_spans.windows(2).all(|pair| pair[0].from <= pair[1].from));
+    assert!(timeline.leader_spans.array_windows().all(|[one, next]| one.from <= next.from));
     let begin = timeline.time_at(0.0).expect("it has a beginning");
     log.seek(Seek::To(begin));
     assert_eq!((log.timeline().head, log.now), (0.0, begin));

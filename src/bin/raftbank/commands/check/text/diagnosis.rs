@@ -43,7 +43,7 @@ fn steps(log: &Log, account: &[Statement], most: usize) -> String {
     }
     let line = |step: &Statement| {
         let time = step.events.first().and_then(|event| log.contexts()[*event].time);
-        let time = time.map(|time| format!("{time}  ")).unwrap_or_default();
+        let time = time.map_or_default(|time| format!("{time}  "));
         format!("  {time}{}\n", cited(log, step))
     };
     let mut lines: Vec<_> = account.iter().map(line).collect();

@@ -22,7 +22,7 @@ pub(super) fn text(summary: &Summary, files: Option<&Files>) -> String {
             // The test that Ctrl-C ended is shown too, since it may be the one that hung.
             let last = summary.failures.last();
             let interrupted = last.filter(|last| last.is_interrupted && !main.is_interrupted);
-            let others = interrupted.map(failure).unwrap_or_default();
+            let others = interrupted.map_or_default(failure);
             [failure(main), others, vec![totals(summary, main)]].concat()
         }
         (None, Some(doubt)) => vec![format!("Cannot tell: {doubt}.\n")],
@@ -75,7 +75,7 @@ fn statement(Statement { text, evidence, next, .. }: &Statement) -> String {
 }
 
 fn advice(next: Option<&str>) -> String {
-    next.map(|next| format!("Look next: {next}\n")).unwrap_or_default()
+    next.map_or_default(|next| format!("Look next: {next}\n"))
 }
 
 /// Counts the failures, and quotes one of each other kind.
@@ -165,7 +165,7 @@ fn failure_json(failure: &Failure) -> Value {
         "is_violation": failure.violation.is_some(),
         "property": property,
         "text": text,
-        "evidence": main_statement(failure).map(evidence_json).unwrap_or_default(),
+        "evidence": main_statement(failure).map_or_default(evidence_json),
         "next": main_statement(failure).and_then(|statement| statement.next),
         "observations": observations.collect::<Vec<_>>(),
     })

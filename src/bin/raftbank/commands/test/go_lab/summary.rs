@@ -71,7 +71,7 @@ impl Summary {
             fs::remove_file(path)?;
             if violation.is_none() {
                 recording = self.parse(&text);
-                let check = recording.as_ref().map(Recording::check).unwrap_or_default();
+                let check = recording.as_ref().map_or_default(Recording::check);
                 is_checked |= !check.checked.is_empty();
                 self.checked.extend(check.checked);
                 self.notices.extend(check.limits);
@@ -207,8 +207,7 @@ impl Complaint {
         };
         let last =
             output.lines().map(str::trim).rfind(|line| !line.is_empty() && !is_from_go(line));
-        let last =
-            last.map(|line| format!(" Its last line: {}", excerpt(line))).unwrap_or_default();
+        let last = last.map_or_default(|line| format!(" Its last line: {}", excerpt(line)));
         Self { kind: TesterFindingKind::Other, text: format!("{test} failed.{last}"), next: None }
     }
 

@@ -92,7 +92,7 @@ pub(super) fn split(
         }
     };
     while input.by_ref().take(MAX_LINE_BYTES).read_until(b'\n', &mut bytes)? > 0 {
-        let line = String::from_utf8_lossy(&std::mem::take(&mut bytes)).into_owned();
+        let line = String::from_utf8_lossy_owned(std::mem::take(&mut bytes));
         // A student's line may lack its line feed, so a marker can be anywhere.
         let after = |marker: &str| line.split_once(marker)?.1.split_whitespace().next();
         if let Some((_, error)) = line.split_once("RAFTBANK CANNOT RECORD ") {

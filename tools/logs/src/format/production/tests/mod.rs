@@ -33,7 +33,7 @@ fn students_lines_are_left_to_other_formats() {
         "peer 2 became inactive",
         "S1 shutting down server",
     ] {
-        let formats = read(line).map(|log| log.formats()).unwrap_or_default();
+        let formats = read(line).map_or_default(|log| log.formats());
         assert!(!formats.into_iter().any(Format::is_production), "{line}");
     }
 }
