@@ -12,6 +12,14 @@ use raftbank_bank::channel::DropReason;
 use raftbank_sim::action::Action;
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
+/// A directed link that drops all messages.
+#[derive(Clone, Copy)]
+struct Gap<'a> {
+    reason: DropReason,
+    /// The action that broke the link, if it is known.
+    since: Option<LinkChange<'a>>,
+}
+
 impl<'a> ExplainContext<'a> {
     /// Explains why a server cannot talk to another: the other is not running, or the link is
     /// broken in at least one direction.
@@ -21,15 +29,15 @@ impl<'a> ExplainContext<'a> {
 
     /// Explains why a link is broken in either direction; `None` if it works both ways.
     pub(crate) fn link_broken(&self, one: ServerId, other: ServerId) -> Option<Reason> {
-        let (from, to, both_ways, (reason, since)) =
+        let (from, to, both_ways, Gap { reason, since }) =
             match (self.gap(one, other), self.gap(other, one)) {
                 (Some(there), Some(back)) => {
                     // They have been cut off from each other only since the second direction broke.
-                    let order =
-                        |change: Option<LinkChange<'_>>| change.map(|change| change.order());
-                    let later = if order(back.1) > order(there.1) { back } else { there };
                     // That action is named only if the actions behind both directions are known.
-                    (one, other, true, (there.0, there.1.and(back.1).and(later.1)))
+                    let since = there.since.zip(back.since).map(|(there, back)| {
+                        if back.order() > there.order() { back } else { there }
+                    });
+                    (one, other, true, Gap { since, ..there })
                 }
                 (Some(there), None) => (one, other, false, there),
                 (None, Some(back)) => (other, one, false, back),
@@ -38,11 +46,11 @@ impl<'a> ExplainContext<'a> {
         Some(self.describe(NetworkFact::Severed { from, to, both_ways, reason, since }))
     }
 
-    /// Returns why a directed link drops all messages, and the action that caused it.
-    fn gap(&self, from: ServerId, to: ServerId) -> Option<(DropReason, Option<LinkChange<'a>>)> {
+    /// Returns `None` if messages pass in this direction.
+    fn gap(&self, from: ServerId, to: ServerId) -> Option<Gap<'a>> {
         let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
         let reason = self.world.channel().passes(from, to).err()?;
-        Some((reason, self.link_history().severed_by((from, to), reason, None)))
+        Some(Gap { reason, since: self.link_history().severed_by((from, to), reason, None) })
     }
 
     /// Explains that a server is down or paused; `None` if it is running.

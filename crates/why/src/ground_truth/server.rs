@@ -38,6 +38,13 @@ pub(super) const KINDS: &[&str] = &[
     "closed by damage",
 ];
 
+/// The outcome of restarting a server.
+struct Restart {
+    /// The reason why it did not start.
+    failure: Option<Down>,
+    abstains: bool,
+}
+
 impl GroundTruth<'_> {
     pub(super) fn server(&self, fact: &ServerFact<'_>) -> CheckResult {
         let recording = self.recording;
@@ -94,15 +101,19 @@ impl GroundTruth<'_> {
                 let committed: Vec<_> = recording.memberships.iter().collect();
                 let last_listed = committed.iter().rposition(|(_, listed)| listed.contains(server));
                 let removal = last_listed.and_then(|last| committed.get(last + 1));
-                let is_block = |event: &Event| {
-                    matches!(&event.kind, EventKind::Server(_, Fact::Mined { block, .. })
-                        if Some(block.height()) == removal.map(|change| *change.0) && recording.commits.contains_key(&block.hash()))
+                let mines_removal = |event: &Event| {
+                    let EventKind::Server(_, Fact::Mined { block, .. }) = &event.kind else {
+                        return false;
+                    };
+                    removal.is_some_and(|(index, _)| block.height() == **index)
+                        && recording.commits.contains_key(&block.hash())
                 };
-                let is_served =
-                    self.world.leaders().any(|leader| leader.raft().progress(server).is_some());
+                let has_no_sender =
+                    self.world.leaders().all(|leader| leader.raft().progress(server).is_none());
                 let is_latest = committed.last().is_some_and(|(_, latest)| *latest == members);
-                let is_removed = removal.is_some() && is_latest && mined.is_none_or(is_block);
-                ("removed", is_removed && is_abandoned != is_served)
+                let is_removed = removal.is_some() && is_latest && mined.is_none_or(mines_removal);
+                // A removed server is abandoned once no leader replicates to it.
+                ("removed", is_removed && is_abandoned == has_no_sender)
             }
             ServerFact::Hindered(hindrance) => self.hindrance(hindrance),
         }
@@ -242,18 +253,18 @@ impl GroundTruth<'_> {
             }
             DiskFact::UnfinishedChange { server } => {
                 let has_record = self.world.disks().servers[server].contains_key("change");
-                ("unfinished change", has_record && self.restarted(*server).0.is_some())
+                ("unfinished change", has_record && self.restarted(*server).failure.is_some())
             }
             DiskFact::ForeignChain { server } => {
                 ("foreign chain", abstains(server) && self.was_edited(*server))
             }
             DiskFact::CannotStart { server, error } => {
                 let failure = Down::Stopped(StopReason::Unreadable(error.clone()));
-                let fails = self.restarted(*server).0 == Some(failure);
+                let fails = self.restarted(*server).failure == Some(failure);
                 ("cannot start", fails && self.was_edited(*server))
             }
             DiskFact::LacksBlocks { server } => {
-                ("lacks blocks", self.restarted(*server).1 && self.was_edited(*server))
+                ("lacks blocks", self.restarted(*server).abstains && self.was_edited(*server))
             }
             DiskFact::Edited { server, edit, .. } => (
                 "edited",
@@ -268,7 +279,8 @@ impl GroundTruth<'_> {
                     if self.recording.now(*id).is_up() {
                         abstains(id)
                     } else {
-                        self.restarted(*id) != (None, false)
+                        let restart = self.restarted(*id);
+                        restart.failure.is_some() || restart.abstains
                     }
                 };
                 let is_majority = is_majority(&sound.members, |id| sound.counted.contains(&id));
@@ -309,14 +321,15 @@ impl GroundTruth<'_> {
         })
     }
 
-    /// Restarts a server in a copy of the world. Returns its failure to start, and whether it abstains.
-    fn restarted(&self, server: ServerId) -> (Option<Down>, bool) {
+    /// Restarts a server in a copy of the world.
+    fn restarted(&self, server: ServerId) -> Restart {
         let mut world = self.world.clone();
         world.act(Action::Restart { server }).expect("a server that is down can be restarted");
         let failure = world.drain_events().into_iter().find_map(|event| match event.kind {
             EventKind::Stopped(id, reason) if id == server => Some(Down::Stopped(reason)),
             _ => None,
         });
-        (failure, world.server(server).is_some_and(|running| running.raft().is_abstaining()))
+        let abstains = world.server(server).is_some_and(|running| running.raft().is_abstaining());
+        Restart { failure, abstains }
     }
 }
