@@ -51,10 +51,10 @@ impl Property {
             Self::OneLeader => &[Need::Lead],
             Self::LogMatching => &[Need::Store],
             Self::LeaderKeeps => &[Need::Lead, Need::Store],
-            Self::CommittedAgree => &[Need::Committed],
-            Self::LeaderHasCommitted => &[Need::Lead, Need::Store, Need::Committed],
+            Self::CommittedAgree => &[Need::CommittedValue],
+            Self::LeaderHasCommitted => &[Need::Lead, Need::Store, Need::CommittedValue],
             Self::OneVote => &[Need::Grant],
-            Self::MonotonicTermsAndIndexes => &[Need::Term, Need::Commit, Need::Start],
+            Self::MonotonicTermsAndIndexes => &[Need::Term, Need::CommitIndex, Need::Start],
             Self::CompleteLogWins => &[Need::Store, Need::Grant, Need::LastOfCandidate],
         }
     }
@@ -148,9 +148,9 @@ pub enum Need {
     Term,
     Start,
     Store,
-    Commit,
-    /// The contents of committed entries, not just the commit index.
-    Committed,
+    CommitIndex,
+    /// The contents of a committed entry.
+    CommittedValue,
     LastOfCandidate,
 }
 
@@ -163,8 +163,8 @@ impl Need {
             Self::Term => "FOLLOW when a server follows in a new term",
             Self::Start => "START when a server starts",
             Self::Store => "STORE for each entry that a server, leader or not, puts into its log",
-            Self::Commit => "COMMIT when a server's commit index rises",
-            Self::Committed => "APPLY for each entry that a server applies, with its value=",
+            Self::CommitIndex => "COMMIT when a server's commit index rises",
+            Self::CommittedValue => "APPLY for each entry that a server applies, with its value=",
             Self::LastOfCandidate => "last= and lastterm= in VOTE: where the candidate's log ends",
         }
     }

@@ -1,16 +1,17 @@
 //! Tracks which kinds of lines a log has, to report which invariants could be checked.
 
-use crate::context::{Context, Detail};
+use crate::context::{Context, Detail, Servers};
 use crate::event::{Content, Event, EventKind, Message};
 use crate::property::{Need, Property};
+use std::collections::BTreeSet;
 
 /// The kinds of lines seen so far.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Coverage {
-    /// A bit for each [`Need`].
-    needs: u16,
-    /// A bit for each server that has stored something.
-    storers: u32,
+    /// The needs that a line has met, other than [`Need::Store`].
+    met: BTreeSet<Need>,
+    /// The servers that have printed an entry that they stored.
+    servers_with_entries: Servers,
     /// Whether voters print where their logs end.
     has_voters_end: bool,
     /// Whether leaders print where their logs end.
@@ -33,15 +34,15 @@ impl Coverage {
             EventKind::Note if names_leader => Need::Lead,
             EventKind::Follow { term: 1.. } => Need::Term,
             EventKind::Start { .. } => Need::Start,
-            EventKind::Commit { value: None, .. } => Need::Commit,
+            EventKind::Commit { value: None, .. } => Need::CommitIndex,
             EventKind::Commit { value: Some(_), .. } => {
-                self.add(Need::Commit);
-                Need::Committed
+                self.met.insert(Need::CommitIndex);
+                Need::CommittedValue
             }
-            EventKind::Apply { value: Some(_), .. } => Need::Committed,
+            EventKind::Apply { value: Some(_), .. } => Need::CommittedValue,
             // One server's entries are not enough to compare logs, so count the servers.
             EventKind::Store { .. } => {
-                self.storers |= 1 << event.server.0;
+                self.servers_with_entries.insert(event.server);
                 return;
             }
             EventKind::Sent(Message { content, .. })
@@ -52,26 +53,27 @@ impl Coverage {
             },
             _ => return,
         };
-        self.add(need);
-    }
-
-    fn add(&mut self, need: Need) {
-        self.needs |= 1 << need as u16;
+        self.met.insert(need);
     }
 
     /// Returns the kinds of lines that the log lacks to check an invariant.
-    pub(super) fn missing(self, property: Property) -> Vec<Need> {
+    pub(super) fn missing(&self, property: Property) -> Vec<Need> {
         // Comparing logs takes the entries of two servers, unless the cluster has only one.
-        let stores = self.storers.count_ones() as usize >= self.servers.clamp(1, 2);
-        let has = |need: Need| self.needs & 1 << need as u16 != 0;
+        let has_entries = self.servers_with_entries.len() >= self.servers.clamp(1, 2);
+        let has = |need: Need| self.met.contains(&need);
         // The stated ends of the logs can stand in for their entries.
-        let compares_lengths =
-            property == Property::LeaderHasCommitted && self.has_leaders_end && has(Need::Commit);
+        let compares_lengths = property == Property::LeaderHasCommitted
+            && self.has_leaders_end
+            && has(Need::CommitIndex);
         let is_missing = |need: &Need| match need {
-            Need::Store if property == Property::CompleteLogWins => !stores && !self.has_voters_end,
-            Need::Store | Need::Committed if compares_lengths => false,
-            Need::Store => !stores,
-            Need::Committed => !(has(Need::Committed) || stores && has(Need::Commit)),
+            Need::Store if property == Property::CompleteLogWins => {
+                !has_entries && !self.has_voters_end
+            }
+            Need::Store | Need::CommittedValue if compares_lengths => false,
+            Need::Store => !has_entries,
+            Need::CommittedValue => {
+                !(has(Need::CommittedValue) || has_entries && has(Need::CommitIndex))
+            }
             need => !has(*need),
         };
         property.needs().iter().copied().filter(is_missing).collect()

@@ -34,20 +34,13 @@ pub(crate) struct Mappings {
     pub patterns: Vec<Pattern>,
 }
 
-/// Tries each format in turn until one yields an event, and returns that format.
+/// Tries each format in turn until one yields an event, and returns that format. A format writes to
+/// `out` as it reads, so an attempt that fails is undone before the next.
 pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Option<Format> {
-    // Tells whether the last attempt yielded an event, and undoes the attempt if it did not.
-    let found = |out: &mut Output| {
-        if !out.has_events() {
-            out.discard();
-        }
-        out.has_events()
-    };
-
     // The user's patterns come first, so that they can override any built-in format.
     for pattern in &mappings.patterns {
         pattern.parse_line(line, out);
-        if found(out) {
+        if keep_if_event(out) {
             return Some(Format::Pattern);
         }
     }
@@ -55,43 +48,52 @@ pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Optio
         return None;
     }
     harness::parse(line, out);
-    if found(out) {
+    if keep_if_event(out) {
         return Some(Format::Own);
     }
     // `{Node 1} …` is not JSON.
     if line.text.strip_prefix('{').is_some_and(|rest| rest.trim_start().starts_with(['"', '}'])) {
-        return json(line, out).filter(|_| found(out));
+        return json(line, out).filter(|_| keep_if_event(out));
     }
 
     // A line that is certainly in Raftbank's own format needs no other attempt.
     let own = OwnLine::find(line, &mappings.words);
     if let Some(own) = own.as_ref().filter(|own| own.fit == Fit::Certain) {
         if own.read(out) {
-            return found(out).then_some(Format::Own);
+            return keep_if_event(out).then_some(Format::Own);
         }
         out.discard();
     }
     // A production server's line is never parsed as free text, even if it yields no event.
     if let Some(format) = production::parse(line, out) {
-        return found(out).then_some(format);
+        return keep_if_event(out).then_some(format);
     }
     out.discard();
 
-    // Free text comes before a line that is only possibly in Raftbank's format. If that format then
-    // fails too, the free text is parsed once more, because `discard` removed its notes.
+    // Free text comes before a line that is only possibly in Raftbank's format.
     let is_understood = prose::parse(line, out);
     if !is_understood && let Some(own) = own {
         out.discard();
         if own.read(out) {
-            return found(out).then_some(Format::Own);
+            return keep_if_event(out).then_some(Format::Own);
         }
         out.discard();
         if out.has_fault() {
             return None;
         }
+        // Neither format understood the line. Restore the notes of the free text, which were
+        // discarded to make room for the other attempt.
         prose::parse(line, out);
     }
-    found(out).then_some(Format::Prose)
+    keep_if_event(out).then_some(Format::Prose)
+}
+
+/// Returns whether the last attempt yielded an event, and undoes the attempt if it did not.
+fn keep_if_event(out: &mut Output) -> bool {
+    if !out.has_events() {
+        out.discard();
+    }
+    out.has_events()
 }
 
 /// Parses a line that begins like a JSON object. Its fields tell the formats apart.

@@ -188,7 +188,7 @@ fn verdicts_list_the_missing_line_kinds() {
         report.verdicts.iter().filter(checked).map(|verdict| verdict.promise).collect();
     assert_eq!(checked, [Property::OneLeader, Property::OneVote]);
     let missing = &report.verdicts[Property::LeaderHasCommitted as usize].missing;
-    assert_eq!(missing, &[Need::Store, Need::Committed]);
+    assert_eq!(missing, &[Need::Store, Need::CommittedValue]);
 }
 
 #[test]

@@ -30,7 +30,8 @@ impl Cluster {
     pub(crate) fn has_left_behind(&self, server: Server) -> bool {
         let leaders = self.states.iter().filter(|other| other.role == Some(Role::Leader));
         let term = leaders.map(|leader| leader.term).max().unwrap_or(0);
-        self.state(server).is_some_and(|own| own.is_unreachable || (1..term).contains(&own.term))
+        self.state(server)
+            .is_some_and(|own| own.is_reported_unreachable || (1..term).contains(&own.term))
     }
 
     /// Whether the server seems to lead while another campaigns, and has not reported that one as
@@ -40,7 +41,7 @@ impl Cluster {
         let mut candidates = candidates.filter(|(_, state)| state.role == Some(Role::Candidate));
         let leader = self.state(server).filter(|own| own.role == Some(Role::Leader));
         leader.is_some_and(|own| {
-            candidates.any(|(candidate, _)| !own.unreachable.contains(candidate))
+            candidates.any(|(candidate, _)| !own.cannot_reach.contains(candidate))
         })
     }
 
@@ -57,7 +58,7 @@ impl Cluster {
         // Update the server that printed the line.
         let state = self.state_mut(event.server);
         state.latest = Some(position);
-        state.is_unreachable = false;
+        state.is_reported_unreachable = false;
         state.apply_harness(position, context.detail);
         match event.kind {
             EventKind::Start { term, last } => state.start(term, last),
@@ -91,10 +92,10 @@ impl Cluster {
                 if has_leader || context.failure == Some(Failure::Refused) =>
             {
                 let peer = self.state_mut(peer);
-                peer.is_unreachable |= peer.term <= term;
+                peer.is_reported_unreachable |= peer.term <= term;
             }
             (_, Some(Detail::Reachable { peer } | Detail::LeaderIs { leader: peer, .. })) => {
-                self.state_mut(peer).is_unreachable = false;
+                self.state_mut(peer).is_reported_unreachable = false;
             }
             _ => {}
         }

@@ -30,7 +30,7 @@ pub(super) struct State {
     /// The event at which it stopped, while it is down.
     pub stopped: Option<usize>,
     /// Whether another server has failed to reach this one since its latest event.
-    is_unreachable: bool,
+    is_reported_unreachable: bool,
     role: Option<Role>,
     is_pre_candidate: bool,
     /// 0 if it is not known.
@@ -44,8 +44,8 @@ pub(super) struct State {
     unanswered_rounds: u32,
     /// The servers that it asked for votes in those elections.
     asked: Servers,
-    /// The servers that this one has failed to reach: the opposite direction of `is_unreachable`.
-    unreachable: Servers,
+    /// The servers that this one has failed to reach.
+    cannot_reach: Servers,
     /// The servers to which its link is cut or degraded. This persists across restarts.
     cut: Servers,
     degraded: Servers,
@@ -133,7 +133,7 @@ impl State {
         self.role = None;
         self.is_pre_candidate = false;
         self.leader = KnownLeader::Unknown;
-        self.unreachable = Servers::default();
+        self.cannot_reach = Servers::default();
         self.reset_unanswered();
     }
 
@@ -239,7 +239,7 @@ impl State {
     }
 
     fn mark_reachable(&mut self, peer: Server) {
-        self.unreachable.set(peer, false);
+        self.cannot_reach.set(peer, false);
     }
 
     fn count_vote(&mut self, voter: Server, term: u32) {
@@ -326,7 +326,7 @@ impl State {
                 self.set_role(Role::Follower, 0);
                 self.leader = KnownLeader::Nobody;
             }
-            Detail::Unreachable { peer } if peer != own => self.unreachable.insert(peer),
+            Detail::Unreachable { peer } if peer != own => self.cannot_reach.insert(peer),
             Detail::Reachable { peer } => self.mark_reachable(peer),
             // New members make a stated quorum obsolete.
             Detail::Members(members) => {
@@ -421,7 +421,7 @@ impl State {
             quorum: self.quorum.map(usize::from).or(majority),
             unanswered_rounds: self.unanswered_rounds,
             asked: replay.ids(self.asked).collect(),
-            unreachable: replay.ids(self.unreachable).collect(),
+            unreachable: replay.ids(self.cannot_reach).collect(),
             cut: replay.ids(self.cut).collect(),
             degraded: replay.ids(self.degraded).collect(),
             client_event: self.client_event,
