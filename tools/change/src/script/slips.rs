@@ -97,10 +97,12 @@ impl Checker<'_> {
         let mut slips = Vec::new();
         slips.extend(function.excess_variable.map(|at| too_many_variables(tokens.line(at))));
         slips.extend(function.body.clone().filter_map(|at| self.misread_tokens(at)));
-        slips.extend(function.calls.iter().filter_map(|call| self.lost_call(call)));
-        slips.extend(function.calls.iter().filter_map(|call| self.idle_call(call)));
-        slips.extend(function.changes.iter().filter_map(|change| self.lost_change(change)));
-        slips.extend(function.variables.iter().filter_map(|variable| self.unread_twin(variable)));
+        slips.extend(function.calls.iter().filter_map(|call| self.misused_call(call)));
+        slips.extend(function.calls.iter().filter_map(|call| self.unused_result(call)));
+        slips.extend(function.changes.iter().filter_map(|change| self.change_of_copy(change)));
+        slips.extend(
+            function.variables.iter().filter_map(|variable| self.let_for_assignment(variable)),
+        );
         slips.extend(function.idle_values.iter().map(|value| {
             let hint = "To return the value, write return before it.";
             tokens.mistake(value.at, "This statement has no effect.", hint)
@@ -114,7 +116,8 @@ impl Checker<'_> {
         slips
     }
 
-    /// Finds tokens that Rhai reads in another way than people do.
+    /// Finds tokens that Rhai reads in another way than people do: `{}` for an empty map, or `=+`
+    /// for `+=`.
     fn misread_tokens(&self, at: usize) -> Option<Mistake> {
         let tokens = self.tokens;
         let sign = tokens.text(at + 1);
@@ -134,8 +137,10 @@ impl Checker<'_> {
         }
     }
 
-    /// Finds a call that can't reach what it is meant to change, or whose missing result is used.
-    fn lost_call(&self, call: &Call) -> Option<Mistake> {
+    /// Finds a call that can't reach what it is meant to change, or whose missing result is used:
+    /// `become_leader()` without `this.`, `push(this.votes, peer)`, or
+    /// `this.votes = this.votes.push(peer)`.
+    fn misused_call(&self, call: &Call) -> Option<Mistake> {
         let name = printable(&call.name);
         let mistake =
             |problem: String, hint: String| Some(self.tokens.mistake(call.at, problem, hint));
@@ -169,8 +174,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Finds a statement that only computes a value, where an assignment was meant.
-    fn idle_call(&self, call: &Call) -> Option<Mistake> {
+    /// Finds a statement that only computes a value, where an assignment was meant:
+    /// `this.role == "leader";` or `this.currentTerm + 1;`.
+    fn unused_result(&self, call: &Call) -> Option<Mistake> {
         let Self { function, tokens, .. } = *self;
         // A helper that ends in a value without a `;` is written to return it.
         let end = tokens.end_of_statement(call.at)?;
@@ -203,8 +209,9 @@ impl Checker<'_> {
         is_pure && (0..callee.parameters).any(returns_changed)
     }
 
-    /// Finds a change of a copy that nothing reads afterwards.
-    fn lost_change(&self, change: &Change) -> Option<Mistake> {
+    /// Finds a change of a copy that nothing reads afterwards:
+    /// `let votes = this.votes; votes.push(peer);`.
+    fn change_of_copy(&self, change: &Change) -> Option<Mistake> {
         let Self { function, tokens, .. } = *self;
         let target = &change.target;
         let may_be_server = self.is_server_shared
@@ -257,7 +264,7 @@ impl Checker<'_> {
     }
 
     /// Finds `let votedFor = …`, where nothing reads that variable.
-    fn unread_twin(&self, variable: &Variable) -> Option<Mistake> {
+    fn let_for_assignment(&self, variable: &Variable) -> Option<Mistake> {
         let Source::Let(source) = &variable.source else { return None };
         let Variable { name, at, .. } = variable;
         if variable.last_read > 0 {
