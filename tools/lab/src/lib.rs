@@ -63,5 +63,5 @@ pub use question::Question;
 pub use read::{Notation, ReadError, Reading, Table};
 pub use repair::{Backup, Exchange, Repair, RepairError, Reply};
 pub use round::Round;
-pub use safety::Safety;
+pub use safety::{Safety, SafetyVerdict};
 pub use violation::Violation;

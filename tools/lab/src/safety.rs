@@ -34,6 +34,23 @@ pub struct Safety {
     safe: Vec<Term>,
 }
 
+/// The answer to "Is this entry safe?".
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SafetyVerdict {
+    Safe,
+    /// A server can lead without the entry.
+    Overwritable,
+    /// The answer depends on the logs that are not known.
+    Unknown,
+}
+
+impl SafetyVerdict {
+    /// Returns the answer as yes or no, unless it is unknown.
+    pub fn is_safe(self) -> Option<bool> {
+        (self != Self::Unknown).then_some(self == Self::Safe)
+    }
+}
+
 impl Safety {
     /// Analyses the logs.
     ///
@@ -64,11 +81,15 @@ impl Safety {
         has(&self.safe, entry)
     }
 
-    /// Whether an entry is safe; `None` if the known logs do not show it. It is certainly unsafe if
-    /// a server can lead without it.
-    pub fn verdict(&self, entry: Position) -> Option<bool> {
-        let is_exposed = self.leaders.iter().any(|leader| !has(&self.logs[*leader], entry));
-        if is_exposed { Some(false) } else { self.is_safe(entry).then_some(true) }
+    /// Returns what the known logs show about an entry's future.
+    pub fn verdict(&self, entry: Position) -> SafetyVerdict {
+        if self.leaders.iter().any(|leader| !has(&self.logs[*leader], entry)) {
+            SafetyVerdict::Overwritable
+        } else if self.is_safe(entry) {
+            SafetyVerdict::Safe
+        } else {
+            SafetyVerdict::Unknown
+        }
     }
 
     /// Returns a server that can lead with this entry, and so commit it.

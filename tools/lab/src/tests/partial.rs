@@ -77,12 +77,12 @@ fn check_part(part: &Logs, whole: &Logs) -> Vec<Option<bool>> {
     }
     let (claims, truth) = (Safety::of(part).unwrap(), Safety::of(whole).unwrap());
     let check = |entry| {
-        agrees(claims.verdict(entry), truth.is_safe(entry));
+        agrees(claims.verdict(entry).is_safe(), truth.is_safe(entry));
         agrees(claims.can_be_committed(entry), truth.can_be_committed(entry).unwrap());
         if let Some(future) = claims.overwrite(entry) {
             assert_eq!(replay(part, &future).holders(entry), []);
         }
-        claims.verdict(entry)
+        claims.verdict(entry).is_safe()
     };
     part.distinct_entries().into_iter().map(check).collect()
 }

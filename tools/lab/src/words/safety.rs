@@ -2,13 +2,16 @@
 //! pair of positions is the first and the last of a run of entries that share their fate.
 
 use super::stretch;
-use crate::{Logs, Round, Safety};
+use crate::{Logs, Round, Safety, SafetyVerdict};
 use raftbank_raft::Position;
 
 pub fn safe_entries(safety: &Safety) -> String {
     let logs = &safety.logs;
     let index = logs.layout().index(safety.index());
-    let is_exact = logs.distinct_entries().iter().all(|entry| safety.verdict(*entry).is_some());
+    let is_exact = logs
+        .distinct_entries()
+        .iter()
+        .all(|entry| safety.verdict(*entry) != SafetyVerdict::Unknown);
     let none = if logs.layout().has_earlier_entries() { "No entry shown" } else { "No entry" };
     match (safety.index().0, is_exact) {
         (0, true) => format!("{none} is safe."),
@@ -41,15 +44,15 @@ pub fn fate(logs: &Logs, entries: [Position; 2], future: Option<&[Round]>) -> St
 pub fn outlook(safety: &Safety, entries: [Position; 2]) -> String {
     let (logs, [first, _]) = (&safety.logs, entries);
     let past = match safety.verdict(first) {
-        Some(true) if is_committed(logs, entries[1]) => {
+        SafetyVerdict::Safe if is_committed(logs, entries[1]) => {
             return format!("{} A server may have applied it.", fate(logs, entries, None));
         }
-        Some(true) => return fate(logs, entries, None),
-        Some(false) => format!(
+        SafetyVerdict::Safe => return fate(logs, entries, None),
+        SafetyVerdict::Overwritable => format!(
             "{} So no server can have applied it.",
             fate(logs, entries, safety.overwrite(first).as_deref())
         ),
-        None => format!(
+        SafetyVerdict::Unknown => format!(
             "{} is in {} of {} known logs. The lab cannot tell whether it is safe without the others.",
             stretch(logs.layout(), entries),
             logs.holders(first).len(),

@@ -8,7 +8,7 @@ use raftbank::base::{Index, ServerId};
 use raftbank::raft::Position;
 use raftbank_lab::{
     Backup, Commit, Delivery, Election, Layout, Logs, Occurrence, Repair, Reply, Round, Safety,
-    Violation, words,
+    SafetyVerdict, Violation, words,
 };
 use serde_json::{Map, Value, json};
 
@@ -21,7 +21,10 @@ pub(super) fn answers(exercise: &Exercise) -> Value {
     let all = ServerId::first(logs.cluster_size() as u8);
     let votes = logs.servers().map(|server| (server.to_string(), json!(election.voters(server))));
     let entries = |verdict| safety.as_ref().map(|safety| entries(logs, safety, verdict));
-    let violation = |violation: &Violation| json!({ "property": violation.property(), "reason": words::violation(layout, violation) });
+    let violation = |violation: &Violation| {
+        let reason = words::violation(layout, violation);
+        json!({ "property": violation.property(), "reason": reason })
+    };
     json!({
         "logs": logs.iter().map(|(_, log)| log).collect::<Vec<_>>(),
         "names": all.map(|server| (server.to_string(), json!(logs.name(server)))).collect::<Map<_, _>>(),
@@ -35,8 +38,8 @@ pub(super) fn answers(exercise: &Exercise) -> Value {
         "maybe_electable": election.undecided(),
         "votes": votes.collect::<Map<_, _>>(),
         "safe_index": safety.as_ref().map(|safety| layout.index(safety.index())),
-        "overwritable": entries(Some(false)),
-        "maybe_safe": entries(None),
+        "overwritable": entries(SafetyVerdict::Overwritable),
+        "maybe_safe": entries(SafetyVerdict::Unknown),
         "can_occur": match occurrence {
             Occurrence::Possible(_) => "yes",
             Occurrence::OnlyLater(..) => "only in a later term",
@@ -55,7 +58,7 @@ pub(super) fn answers(exercise: &Exercise) -> Value {
 }
 
 /// Lists the entries on which [`Safety::verdict`] gives this answer.
-fn entries(logs: &Logs, safety: &Safety, verdict: Option<bool>) -> Value {
+fn entries(logs: &Logs, safety: &Safety, verdict: SafetyVerdict) -> Value {
     let describe = |entry: Position| {
         json!({
             "index": logs.layout().index(entry.index),

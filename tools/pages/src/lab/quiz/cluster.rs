@@ -58,7 +58,7 @@ impl Quiz {
         let stretches = self.logs.stretches();
         let choice = |stretch: &[Position; 2]| Choice {
             label: words::stretch(layout, *stretch),
-            is_true: safety.verdict(stretch[0]),
+            is_true: safety.verdict(stretch[0]).is_safe(),
             detail: String::new(),
             fact: if safety.is_safe(stretch[0]) { "it’s safe" } else { "it’s not safe" },
         };

@@ -93,7 +93,7 @@ impl Quiz {
     /// Whether an entry is safe; `None` unless this is the safety question and the lab can tell.
     pub(crate) fn is_safe(&self, entry: Position) -> Option<bool> {
         match &self.solution {
-            Solution::Safety(safety, _) => safety.verdict(entry),
+            Solution::Safety(safety, _) => safety.verdict(entry).is_safe(),
             _ => None,
         }
     }
