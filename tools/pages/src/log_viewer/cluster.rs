@@ -25,7 +25,36 @@ const ROW_MIN: f64 = 52.0;
 const LINE: f64 = 18.0;
 const ENTRY: f64 = 38.0;
 
+/// The margin of the pane, and the least room above and below a card together, in pixels.
 const EDGE: f64 = 12.0;
+const CARD_MARGIN: f64 = 6.0;
+
+/// Limits in pixels: of a row's height, a circle's radius, and a font's size.
+const ROW_MAX: f64 = 210.0;
+const RADIUS_MAX: f64 = 40.0;
+const FONT_MIN: f64 = 12.0;
+
+/// The most that a server stands off the middle, and the width that it leaves for its card, in
+/// pixels.
+const SPREAD_MAX: f64 = 190.0;
+const CARD_ROOM: f64 = 330.0;
+
+// Lengths in radii of a server's circle.
+const ROW_RADII: f64 = 2.9;
+const NAME_FONT_RADII: f64 = 0.5;
+const NOTE_FONT_RADII: f64 = 0.32;
+/// The most that a label's font size, times its number of letters, may be.
+const LABEL_RADII: f64 = 2.6;
+/// The width of the widest note that fits into a circle.
+const NOTE_RADII: f64 = 1.7;
+/// The distances from a server's centre: to its card, to the end of a line, and at least to the
+/// middle of the pane.
+const CARD_GAP_RADII: f64 = 1.45;
+const LINE_GAP_RADII: f64 = 1.2;
+const SPREAD_MIN_RADII: f64 = 1.6;
+
+/// The width of a note's letter, as a part of its font size.
+const LETTER_WIDTH: f64 = 0.5;
 
 /// The rendered cluster diagram.
 pub(crate) struct Cluster {
@@ -46,9 +75,8 @@ impl LoadedLog {
 
         // Shrink the labels' font until the longest one fits into a circle.
         let longest = self.labels.iter().map(|label| label.chars().count()).max().unwrap_or(1);
-        // Shrink the labels' font until the longest one fits into a circle.
         let sizes = &mut diagram.layout.sizes;
-        sizes.name = sizes.name.min(2.6 * sizes.radius / longest as f64);
+        sizes.name = sizes.name.min(LABEL_RADII * sizes.radius / longest as f64);
 
         // The lines of requests are drawn first, so that the servers cover them. The cards go
         // beside the servers.
@@ -57,7 +85,7 @@ impl LoadedLog {
         let has_entries = cards.iter().any(|card| card.log_end.is_some());
         if let Some(row) = row {
             for (card, spot) in cards.iter().zip(&diagram.layout.servers) {
-                let gap = 1.45 * diagram.layout.sizes.radius + EDGE;
+                let gap = CARD_GAP_RADII * diagram.layout.sizes.radius + EDGE;
                 svg += &draw_card(card, spot.at, (gap, row), f64::from(pane.width), has_entries);
             }
         }
@@ -116,19 +144,21 @@ fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
     let (width, height) = (f64::from(pane.width), f64::from(pane.height) - 2.0 * EDGE);
     let count = diagram.servers.len();
     let rows = count.div_ceil(2);
-    let row = (height / rows as f64).min(210.0);
+    let row = (height / rows as f64).min(ROW_MAX);
     let has_cards = width >= WIDTH_MIN && row >= ROW_MIN;
 
     // Size the circles for the rows, and drop any note that does not fit into its circle.
     let sizes = &mut diagram.layout.sizes;
     if has_cards {
-        sizes.radius = (row / 2.9).min(40.0);
-        sizes.name = (sizes.radius * 0.5).max(12.0);
-        sizes.term = (sizes.radius * 0.32).max(12.0);
+        sizes.radius = (row / ROW_RADII).min(RADIUS_MAX);
+        sizes.name = (sizes.radius * NAME_FONT_RADII).max(FONT_MIN);
+        sizes.term = (sizes.radius * NOTE_FONT_RADII).max(FONT_MIN);
         diagram.servers.iter_mut().for_each(|mark| mark.caption = None);
     }
     for mark in &mut diagram.servers {
-        mark.note.take_if(|note| note.len() as f64 * sizes.term * 0.5 > 1.7 * sizes.radius);
+        mark.note.take_if(|note| {
+            note.len() as f64 * sizes.term * LETTER_WIDTH > NOTE_RADII * sizes.radius
+        });
     }
     if !has_cards {
         return None;
@@ -136,7 +166,7 @@ fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
 
     // Go down the right side and up the left. A sine bends the two columns into a ring, and an odd
     // number of servers puts the first one at the top centre.
-    let spread = (width / 2.0 - 330.0).clamp(2.0 * sizes.radius, 190.0);
+    let spread = (width / 2.0 - CARD_ROOM).clamp(2.0 * sizes.radius, SPREAD_MAX);
     let (top, odd) = (EDGE + (height - row * rows as f64) / 2.0, count % 2);
     for (position, spot) in diagram.layout.servers.iter_mut().enumerate() {
         let (side, level) =
@@ -145,7 +175,11 @@ fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
         // far out the server stands.
         let turn = (level as f64 + 0.5 * (1 - odd) as f64) / count as f64;
         let out = (2.0 * PI * turn).sin();
-        let x = if out < 0.01 { 0.0 } else { side * (spread * out).max(1.6 * sizes.radius) };
+        let x = if out < 0.01 {
+            0.0
+        } else {
+            side * (spread * out).max(SPREAD_MIN_RADII * sizes.radius)
+        };
         spot.at = Point::new(width / 2.0 + x, top + (level as f64 + 0.5) * row);
     }
     Some(row)
@@ -154,7 +188,7 @@ fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
 /// Draws a dotted line for each unanswered vote request, and a line up to the arrow of each faulty
 /// link.
 fn requests(moment: &Moment, diagram: &ClusterDiagram) -> String {
-    let (spots, rim) = (&diagram.layout.servers, 1.2 * diagram.layout.sizes.radius);
+    let (spots, rim) = (&diagram.layout.servers, LINE_GAP_RADII * diagram.layout.sizes.radius);
     let asked = moment.facts.iter().enumerate().flat_map(|(position, facts)| {
         let open = facts.asked.iter().filter(|peer| !facts.unreachable.contains(peer));
         let faulty = facts.unreachable.iter().chain(&facts.cut).chain(&facts.degraded);
@@ -192,9 +226,9 @@ fn draw_card(
         ("file-name", card.file.as_ref(), 6.4),
     ];
     let lines = lines.into_iter().filter_map(|(class, text, letter)| Some((class, text?, letter)));
-    let lines: Vec<_> = lines.take(((row - 6.0) / LINE) as usize).collect();
+    let lines: Vec<_> = lines.take(((row - CARD_MARGIN) / LINE) as usize).collect();
     let text_height = lines.len() as f64 * LINE;
-    let has_entry = has_entry && text_height + ENTRY + 6.0 <= row;
+    let has_entry = has_entry && text_height + ENTRY + CARD_MARGIN <= row;
     let top = at.y - (text_height + if has_entry { ENTRY } else { 0.0 }) / 2.0;
 
     let class = if is_left { "beside left" } else { "beside" };
