@@ -16,6 +16,7 @@ pub(crate) mod server_actions;
 pub(crate) mod settings;
 pub(crate) mod share_options;
 pub(crate) mod shortcuts;
+pub(crate) mod sidebar;
 pub(crate) mod standing;
 pub(crate) mod strip;
 pub(crate) mod tamper;

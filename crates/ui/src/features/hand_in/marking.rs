@@ -2,9 +2,9 @@
 
 use super::workbook::Record;
 use crate::features::lesson::player::LessonPlayer;
-use crate::features::sidebar::{ButtonStyle, FooterButton, Marking};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::hand_in::Delivery;
+use crate::model::sidebar::{ButtonStyle, FooterButton, Marking};
 use crate::text::typeset::typeset;
 use raftbank_scenario::FirstAnswer;
 

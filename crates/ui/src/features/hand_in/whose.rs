@@ -6,9 +6,9 @@ use super::store::WorkbookStore;
 use super::workbook::Workbook;
 use crate::features::banks::time_ago;
 use crate::features::learn::progress::Progress;
-use crate::features::sidebar::{Title, Tone};
 use crate::model::command::Command;
 use crate::model::hand_in::WorkbookId;
+use crate::model::sidebar::{Title, Tone};
 use crate::text::typeset::typeset;
 
 /// The choice between continuing one of the browser's workbooks, and beginning another.

@@ -2,8 +2,8 @@
 //!
 //! Change Raft is the tool in which a reader edits the rules of Figure 2 as a script.
 
-use crate::features::sidebar::Suggestion;
 use crate::model::command::Command;
+use crate::model::sidebar::Suggestion;
 use crate::platform::address::CHANGE;
 use crate::widgets::Icon;
 use raftbank_scenario::library::Entry;

@@ -7,8 +7,8 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::features::sidebar::{ButtonStyle, FooterButton, Offer};
 use crate::model::command::{Command, CompareCommand};
+use crate::model::sidebar::{ButtonStyle, FooterButton, Offer};
 use raftbank_nakamoto::{Protocol, Settings};
 use raftbank_scenario::library::Entry;
 

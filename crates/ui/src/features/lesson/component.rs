@@ -4,8 +4,8 @@ use super::page::{ChallengePage, LessonPage, Means, MoveList};
 use crate::features::sidebar::component::{
     explanation, footer_button, led_in, rule_switch, suggestions,
 };
-use crate::features::sidebar::{AnswerOption, AnswerState, AnswerVerdict, FooterButton, Marking};
 use crate::model::command::{Command, LessonCommand};
+use crate::model::sidebar::{AnswerOption, AnswerState, AnswerVerdict, FooterButton, Marking};
 use crate::widgets::Icon;
 use crate::widgets::press::press;
 use yew::prelude::*;

@@ -3,14 +3,14 @@
 use super::page::{LessonPage, StepPage, SummaryPage, TourGuidance};
 use super::player::{LessonPlayer, Phase};
 use super::{challenge, comparison, onward, review, topic, tour};
-use crate::features::sidebar::{
-    AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Footer, FooterButton, Suggestion, Title,
-    Tone,
-};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::explanation::Explanation;
 use crate::model::queries::rules;
 use crate::model::selection::Panel;
+use crate::model::sidebar::{
+    AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Footer, FooterButton, Suggestion, Title,
+    Tone,
+};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_bank::base::Rule;

@@ -1,10 +1,10 @@
 //! The view models of a lesson in the sidebar.
 
-use crate::features::sidebar::{
-    AnswerOption, AnswerVerdict, Footer, FooterButton, Offer, Suggestion, Title, Tone,
-};
 use crate::model::command::Command;
 use crate::model::explanation::Explanation;
+use crate::model::sidebar::{
+    AnswerOption, AnswerVerdict, Footer, FooterButton, Offer, Suggestion, Title, Tone,
+};
 use raftbank_bank::base::{Endpoint, Rule, ServerId};
 
 /// One page of a lesson.

@@ -8,8 +8,8 @@ use super::challenge::listed;
 use super::narration::{last_page, lesson_button};
 use super::page::SummaryPage;
 use super::player::{LessonPlayer, Phase, Source};
-use crate::features::sidebar::{ButtonStyle, Footer, Tone};
 use crate::model::command::LessonCommand;
+use crate::model::sidebar::{ButtonStyle, Footer, Tone};
 use crate::text::typeset::typeset;
 use raftbank_scenario::{Goal, Grade, HandIn, Mark};
 

@@ -3,7 +3,7 @@
 use super::page::{ChallengePage, LessonPage, StepPage, SummaryPage};
 use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
-use crate::features::sidebar::{AnswerState, AnswerVerdict, Footer, Tone};
+use crate::model::sidebar::{AnswerState, AnswerVerdict, Footer, Tone};
 use crate::testing::end_of;
 use raftbank_bank::base::{Rule, Span};
 use raftbank_scenario::View;

@@ -7,11 +7,10 @@ use crate::features::run_kind::RunKind;
 use crate::features::sidebar::actions::remedy;
 use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::features::sidebar::{
-    ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone, violation,
-};
+use crate::features::sidebar::violation;
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::lies::{is_accused, liars};
+use crate::model::sidebar::{ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::standing::repair::is_damaged;
 use crate::model::standing::{Claim, Headline};
 use crate::platform::address::Display;

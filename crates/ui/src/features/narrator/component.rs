@@ -4,12 +4,12 @@ use super::{Narration, Why};
 use crate::features::decisions::DecisionList;
 use crate::features::decisions::component as decision;
 use crate::features::lesson::component as lesson;
-use crate::features::sidebar::Marking;
 use crate::features::sidebar::component::{
     self, explanation, led_in, proof, remedy, rule_switch, suggestions,
 };
 use crate::model::command::Command;
 use crate::model::hand_in::WorkbookCommand;
+use crate::model::sidebar::Marking;
 use crate::platform::browser;
 use crate::widgets::press::press;
 use std::rc::Rc;

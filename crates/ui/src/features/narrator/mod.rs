@@ -16,13 +16,14 @@ use crate::features::lesson::page::{LessonPage, Means};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::imported_run::ImportedRun;
-use crate::features::sidebar::receipt::Receipt;
-use crate::features::sidebar::{
-    Alarm, ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone, lie, violation,
-};
+use crate::features::sidebar::{lie, violation};
 use crate::model::command::{BankId, BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
+use crate::model::sidebar::Receipt;
+use crate::model::sidebar::{
+    Alarm, ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone,
+};
 use crate::model::standing::Headline;
 use crate::platform::address::Display;
 use crate::widgets::Icon;

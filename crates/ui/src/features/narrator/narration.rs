@@ -3,9 +3,9 @@
 use super::BankState;
 use crate::features::lesson::page::{ChallengePage, LessonPage, Means, StepPage, SummaryPage};
 use crate::features::run_kind::RunKind;
-use crate::features::sidebar::receipt::Receipt;
-use crate::features::sidebar::{Alarm, Footer, Notice, Title};
 use crate::model::explanation::Explanation;
+use crate::model::sidebar::Receipt;
+use crate::model::sidebar::{Alarm, Footer, Notice, Title};
 
 /// The text about the run that is shown.
 #[derive(Clone, Debug, PartialEq)]

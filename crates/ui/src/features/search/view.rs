@@ -2,11 +2,12 @@
 
 use super::steps::{Step, steps};
 use super::{RUNS, Search, Status};
-use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, violation};
+use crate::features::sidebar::violation;
 use crate::model::command::{Command, SearchCommand, SearchTab};
 use crate::model::queries::invariants;
 use crate::model::queries::rules::missing;
 use crate::model::rerun::Rerun;
+use crate::model::sidebar::{ButtonStyle, Footer, FooterButton};
 use crate::text::prose::{NBSP, number, short_time};
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::{Property, RuleEffect, Violation};

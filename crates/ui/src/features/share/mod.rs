@@ -18,8 +18,8 @@ use crate::model::share_options::{Form, SHAPES, Shape, ShareEdit, ShareOptions, 
 use crate::text::prose::bytes;
 
 use crate::features::diagram::figure::Figure;
-use crate::features::sidebar::{Notice, Title, Tone};
 use crate::model::selection::{DiagramState, Emphasis, Pane};
+use crate::model::sidebar::{Notice, Title, Tone};
 use crate::platform::address::{self, Display, EmbedParts, LinkTarget};
 use crate::text::markup::escaped;
 use crate::text::time::format_time;

@@ -4,9 +4,9 @@
 //! Heal replaces Partition, but only in response to the user: random faults change no slot. An
 //! impossible action stays in its slot, disabled.
 
-use super::Suggestion;
 use crate::model::command::Command;
 use crate::model::queries::actions::{self, is_cut, minority_partition};
+use crate::model::sidebar::Suggestion;
 use crate::model::standing::repair::needs_repair;
 use crate::model::standing::{BankChain, Claim, Headline, Needs, leader_id};
 use crate::text::prose::count_in_words;

@@ -1,7 +1,7 @@
 //! The question that comes before a forgery or a lie, if no copy of the bank can be kept.
 
-use super::{ButtonStyle, Footer, FooterButton, Notice, Title, Tone};
 use crate::model::command::Command;
+use crate::model::sidebar::{ButtonStyle, Footer, FooterButton, Notice, Title, Tone};
 use raftbank_text::sentence;
 
 pub(crate) fn refused(why: &str, go_on: Command) -> Notice {

@@ -4,9 +4,9 @@
 //! An urgent notice replaces the sidebar's narration. The others appear in its footer. The bank is
 //! saved in `localStorage`.
 
-use super::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::model::command::{BankId, BanksCommand, Command, Download, RunId};
 use crate::model::selection::{Panel, Selection};
+use crate::model::sidebar::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::model::standing::repair::REPAIR;
 use crate::widgets::Icon;
 use raftbank_bank::base::ServerId;

@@ -1,10 +1,13 @@
 //! Renders the parts that the sidebar's texts share, and the three main actions.
 
-use super::{Actions, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
+use super::Actions;
 use crate::model::command::Command;
 use crate::model::explanation::Explanation;
 use crate::model::further_reading::FurtherReading;
 use crate::model::queries::rules;
+use crate::model::sidebar::{
+    ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone,
+};
 use crate::widgets::press::press;
 use crate::widgets::{self, Icon};
 use raftbank_bank::base::Rule;

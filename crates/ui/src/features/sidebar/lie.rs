@@ -1,11 +1,13 @@
 //! The sidebar's contents when a server is proved to have lied: the two contradictory signed
 //! statements, the possible responses, and a step-by-step check of the signatures.
 
-use super::{Alarm, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone};
 use crate::model::command::Command;
 use crate::model::queries::copies;
 use crate::model::queries::lies::{find, payments};
 use crate::model::queries::membership::remove_member;
+use crate::model::sidebar::{
+    Alarm, ButtonStyle, Check, Footer, FooterButton, Signed, Suggestion, Title, Tone,
+};
 use crate::model::standing::{Needs, can_extend, leader};
 use crate::text::prose::{block as block_name, short_time};
 use crate::text::typeset::typeset;

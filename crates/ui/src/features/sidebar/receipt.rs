@@ -3,8 +3,9 @@
 //!
 //! A receipt is an [`Excerpt`], as a server's whole log is too, so the two can be audited together.
 
-use super::{Footer, Signed, Title, Tone, lie};
+use super::lie;
 use crate::model::command::Command;
+use crate::model::sidebar::{Footer, Receipt, Title, Tone};
 use crate::text::typeset::typeset;
 use raftbank_bank::audit::{Conviction, Evidence, Excerpt, NoProof, ParseError, Proof, Report};
 use raftbank_bank::bank::{Outcome, Refusal};
@@ -14,20 +15,6 @@ use raftbank_bank::server::excerpt_of_disk;
 use raftbank_input::Kind;
 use raftbank_sim::sim::{World, chain_of_file};
 use raftbank_text::{list_or_nobody, sentence};
-
-/// The result of checking a receipt.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Receipt {
-    pub title: Title,
-    /// The fact that the receipt proves, if any.
-    pub headline: String,
-    /// The two statements that prove a lie, if the receipt contradicts this bank.
-    pub signed: Vec<Signed>,
-    /// The bold words before the explanation. They may be empty.
-    pub lead_in: &'static str,
-    pub explanation: String,
-    pub footer: Footer,
-}
 
 /// The result of comparing a receipt with the bank that is shown.
 enum Comparison {

@@ -1,8 +1,8 @@
 //! The notice that `localStorage` has lost the saved bank, and what became of the journal's copy.
 
-use super::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::model::command::Command;
 use crate::model::selection::Panel;
+use crate::model::sidebar::{ButtonStyle, Footer, FooterButton, Notice, Suggestion, Title, Tone};
 use crate::widgets::Icon;
 use raftbank_text::sentence;
 

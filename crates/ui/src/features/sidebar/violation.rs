@@ -4,10 +4,10 @@
 //! The checkers report the invariant and the event. The details come from that event, the trace
 //! before it, and the bank's standing. Details that cannot be found are left out.
 
-use super::{Alarm, ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::command::{BanksCommand, Command};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::{invariants, lies};
+use crate::model::sidebar::{Alarm, ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::standing::repair::is_ruined;
 use crate::model::standing::{BankChain, Loss, LossKind, Needs, leader, violation_about_money};
 use crate::model::workspace::{Tab, WorkspaceCommand};

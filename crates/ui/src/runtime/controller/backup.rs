@@ -3,8 +3,9 @@
 //! `window.raftbank.act` and the sandboxes of *Next* do not come this way.
 
 use super::Controller;
-use crate::features::sidebar::{Notice, backup};
+use crate::features::sidebar::backup;
 use crate::model::command::Command;
+use crate::model::sidebar::Notice;
 use crate::model::tamper::TamperCommand;
 use raftbank_sim::sim::Action;
 

@@ -3,7 +3,7 @@
 use super::{OpenPanel, PageModel, Sidebar};
 use crate::features::lesson::page::LessonPage;
 use crate::features::narrator::Narration;
-use crate::features::sidebar::Tone;
+use crate::model::sidebar::Tone;
 
 /// The attributes of the sidebar's element, and what the page's grid must know about it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,9 +9,9 @@ use crate::features::lesson::narration::{next_lesson_button, verdict};
 use crate::features::lesson::page::{LessonPage, StepPage};
 use crate::features::narrator::Narration;
 use crate::features::sidebar::imported_run::Origin;
-use crate::features::sidebar::{Alarm, AnswerOption, ButtonStyle, FooterButton, Notice};
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::explanation::Explanation;
+use crate::model::sidebar::{Alarm, AnswerOption, ButtonStyle, FooterButton, Notice};
 use raftbank_scenario::library::core_path;
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -20,10 +20,10 @@ pub(crate) use transcript::Transcript;
 
 use super::plan::Stage;
 use super::{Kind, Row, SEQUENCE};
-use crate::features::sidebar::Suggestion;
 use crate::features::timeline::auto_speed::next_change;
 use crate::model::command::Command;
 use crate::model::explanation::Explanation;
+use crate::model::sidebar::Suggestion;
 use crate::model::tamper::{TamperCommand, Tampering};
 use crate::text::prose::number;
 use crate::widgets::Icon;

@@ -5,8 +5,8 @@
 //! dropping a reply, tampering with a block in flight, or letting a server that has missed a
 //! payment return while the leader crashes.
 
-use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::Command;
+use crate::model::sidebar::{ButtonStyle, FooterButton};
 use crate::model::standing::{Needs, leader_id};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Endpoint, Rule, ServerId};

@@ -4,10 +4,10 @@
 //! payment that the majority has committed in another.
 
 use super::evidence::{Fork, count_down, forgeable, is_stopped, is_waiting, stranded_leader};
-use crate::features::sidebar::{ButtonStyle, FooterButton};
 use crate::model::command::Command;
 use crate::model::queries::actions::{can_afford, is_cut, pay};
 use crate::model::queries::client_ids;
+use crate::model::sidebar::{ButtonStyle, FooterButton};
 use crate::model::standing::{Needs, leader_id, members, running};
 use crate::model::tamper::TamperCommand;
 use raftbank_bank::bank::Operation;

@@ -2,9 +2,9 @@
 
 use super::browser::{act, open};
 use crate::features::narrator::Narration;
-use crate::features::sidebar::{Title, Tone};
 use crate::model::command::Command;
 use crate::model::selection::{Panel, Selection};
+use crate::model::sidebar::{Title, Tone};
 use crate::runtime::controller::sidebar_style::Mode;
 use crate::runtime::controller::{Controller, SidebarStyle, TrackerRoom};
 use raftbank_bank::base::ServerId;

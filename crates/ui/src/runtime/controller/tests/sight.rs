@@ -3,9 +3,9 @@
 use crate::features::compare::steps::STEPS;
 use crate::features::lesson::page::LessonPage;
 use crate::features::narrator::Narration;
-use crate::features::sidebar::{AnswerState, FooterButton, Suggestion, Title};
 use crate::model::command::{Command, CompareCommand, LessonCommand, SearchCommand, Travel};
 use crate::model::hand_in::WorkbookCommand;
+use crate::model::sidebar::{AnswerState, FooterButton, Suggestion, Title};
 use crate::model::tamper::TamperCommand;
 use crate::runtime::controller::{Controller, PageModel, Sidebar};
 

@@ -2,8 +2,8 @@
 //! which the session's [`rescue`] moves to the archive, the list of banks that are not open. This
 //! module runs that in the browser, and keeps the notice about it until the page is drawn.
 
-use crate::features::sidebar::Notice;
 use crate::features::sidebar::rescue::{listed, postponed};
+use crate::model::sidebar::Notice;
 use crate::platform::browser;
 use crate::runtime::driver::banks::ask_archive;
 use crate::runtime::session::{SessionError, rescue};

@@ -3,9 +3,10 @@
 use super::browser::{START_AGAIN, Site, names, pay, released, small_config, wait};
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Account;
-use crate::features::sidebar::{Alarm, violation};
+use crate::features::sidebar::violation;
 use crate::model::command::{BanksCommand, Command};
 use crate::model::selection::UiState;
+use crate::model::sidebar::Alarm;
 use crate::model::standing::{Needs, leader_id, running};
 use crate::platform::address::Display;
 use crate::runtime::session::{Session, SessionCommand, bank};
