@@ -113,9 +113,9 @@ pub(crate) fn App() -> Html {
     let Some(page) = &*shown else { return Html::default() };
     let state = &page.state;
     let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
-    let menu_is_open = state.panel == Some(Panel::Menu);
+    let menu_is_open = state.layers.panel() == Some(Panel::Menu);
     let menu_is_in_sidebar = page.is_narrow && page.learn.is_none();
-    let is_sharing = state.panel == Some(Panel::Share);
+    let is_sharing = state.layers.panel() == Some(Panel::Share);
     let tool = match page.tool.clone() {
         Some(Tool::Lab(fragment)) => Some(ToolView::Lab {
             fragment,
@@ -178,7 +178,7 @@ pub(crate) fn App() -> Html {
         offered.map(|_| "with-actions"),
         (has_tracker && page.compare.is_none()).then_some("with-tracker"),
         page.state.pointed.is_some_and(Target::is_only_on_card).then_some("with-pointed-card"),
-        page.state.tampering.is_some().then_some("with-tamper"),
+        page.state.layers.tampering().is_some().then_some("with-tamper"),
         tour.is_some_and(|tour| tour.hides_terms).then_some("no-terms"),
         tour.is_some_and(|tour| tour.hides_hashes).then_some("no-hashes")
     );

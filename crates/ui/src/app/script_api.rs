@@ -15,7 +15,7 @@
 //! throw, with a sentence that says what to pass. `panic` needs no argument. Every call wakes a
 //! bank that has stopped its clock because nothing was happening.
 
-use crate::model::command::BankId;
+use crate::model::command::{Actor, BankId};
 use crate::model::script_state::state;
 use crate::platform::browser;
 use crate::runtime::driver::{Driver, Runtime, open_run};
@@ -141,7 +141,7 @@ impl Runtime {
             }
         };
         let acted = self.with(|driver| {
-            let acted = driver.controller.act_for_script(action);
+            let acted = driver.controller.try_act(action, Actor::Api);
             driver.redraw();
             acted
         });

@@ -21,6 +21,7 @@ use crate::features::tamper;
 use crate::features::timeline::component::play_offer;
 use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
+use crate::model::layers::Level;
 use crate::platform::address::Display;
 use crate::platform::{address, browser};
 use crate::runtime::controller::{
@@ -96,7 +97,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
                     { feedback(challenge, send) }
                 }
                 { score(page) }
-                <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} shows_trace={page.state.is_explaining} {send}>
+                <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} shows_trace={page.state.layers.has(Level::ShortAnswer)} {send}>
                     if *has_tracker { { tracker(page, send) } }
                     if let Some(own) = balances { { balances::component::on_server(own, "inspector-balances-title") } }
                 </InspectorView>

@@ -47,7 +47,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let is_comparing = is_compared || is_racing;
     let (back_label, back) = &page.return_button;
     let compare = if is_comparing { back.clone() } else { Command::Compare(CompareCommand::Open) };
-    let is_sharing = state.panel == Some(Panel::Share);
+    let is_sharing = state.layers.panel() == Some(Panel::Share);
     let nav_button = |name: &'static str, class: &'static str, is_active: bool, command| {
         html! { <button {class} aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
     };
@@ -91,7 +91,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                 </button>
             }
             if has_status {
-                { status_button(&page.status, state.panel == Some(Panel::Banks), send) }
+                { status_button(&page.status, state.layers.panel() == Some(Panel::Banks), send) }
             }
             <nav aria-label="Main">
                 if offers_tour {

@@ -78,12 +78,15 @@ impl Holds {
 mod tests {
     use super::*;
 
-    const OWNERS: [Owner; 6] = [
+    /// All owners: a set has no bit for another.
+    const OWNERS: [Owner; u8::BITS as usize] = [
         Owner::Share,
         Owner::Tamper,
         Owner::Past,
         Owner::Search,
+        Owner::Workbook,
         Owner::Tool,
+        Owner::Loading,
         Owner::ReducedMotion,
     ];
 

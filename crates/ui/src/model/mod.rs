@@ -7,6 +7,7 @@ pub(crate) mod explanation;
 pub(crate) mod further_reading;
 pub(crate) mod hand_in;
 pub(crate) mod holds;
+pub(crate) mod layers;
 pub mod queries;
 pub mod render_schedule;
 pub(crate) mod rerun;

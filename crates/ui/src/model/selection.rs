@@ -1,11 +1,12 @@
-//! The state of the user interface: the selection, the open panel and the highlights.
+//! The state of the user interface: the open layers, the selection and the highlights.
 //!
 //! There is one selection for the whole page. Every view highlights the selected item, and the
 //! inspector describes it.
 
 use super::hand_in::HandInForm;
+use super::layers::Layers;
 use super::strip::StripState;
-use super::tamper::{TamperedCopy, Tampering};
+use super::tamper::TamperedCopy;
 use super::workspace;
 use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::bank::RequestId;
@@ -13,7 +14,6 @@ use raftbank_bank::base::{ClientId, Endpoint, Index, MessageId, ServerId, Time};
 use raftbank_bank::client::RequestState;
 use raftbank_scenario::Target;
 use raftbank_sim::check::Property;
-use raftbank_why::Question;
 use std::rc::Rc;
 
 /// The item that the inspector describes.
@@ -164,10 +164,9 @@ impl Emphasis {
 }
 
 /// All user-interface state that view models are built from.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct UiState {
-    pub selection: Option<Selection>,
-    pub panel: Option<Panel>,
+    pub layers: Layers,
     /// The client whose payment form is open.
     pub paying: Option<ClientId>,
     pub pane: Pane,
@@ -181,24 +180,27 @@ pub(crate) struct UiState {
     pub blocks_to: Option<u64>,
     /// The event that the user jumped to, which the event log highlights.
     pub jumped: Option<u64>,
-    pub why: Option<Question>,
-    /// Whether the headline's "Why?" is answered below it.
-    pub is_explaining: bool,
     pub workspace: workspace::WorkspaceState,
-    pub tampering: Option<Rc<Tampering>>,
     pub strip: StripState,
     /// The contents of [`Panel::HandIn`], from when it was last open.
     pub hand_in: Option<Rc<HandInForm>>,
 }
 
 impl UiState {
+    #[cfg(test)]
+    pub(crate) fn with(layers: impl IntoIterator<Item = super::layers::Layer>) -> Self {
+        let mut state = Self::default();
+        layers.into_iter().for_each(|layer| state.layers.open(layer));
+        state
+    }
+
     pub(crate) fn diagram(&self) -> DiagramState {
-        DiagramState { selection: self.selection, paying: self.paying, pane: self.pane }
+        DiagramState { selection: self.layers.selection(), paying: self.paying, pane: self.pane }
     }
 
     /// Whether the strip must show the blockchain, because only its cards have what is going on.
     pub(crate) fn needs_cards(&self) -> bool {
-        self.tampering.is_some() || self.pointed.is_some_and(Target::is_only_on_card)
+        self.layers.tampering().is_some() || self.pointed.is_some_and(Target::is_only_on_card)
     }
 
     /// Keeps the layout and clears everything that refers to the run, for when another run is
@@ -206,7 +208,7 @@ impl UiState {
     pub(crate) fn for_new_run(self) -> Self {
         Self {
             screen_size: self.screen_size,
-            panel: self.panel,
+            layers: self.layers.for_new_run(),
             pane: self.pane,
             shows_workspace: self.shows_workspace,
             workspace: self.workspace.for_new_run(),

@@ -59,7 +59,7 @@ impl Layout {
     /// all of it. The strip stays for tampering, which is done in it, and for a part of a card that is
     /// pointed at.
     pub(crate) fn new(state: &UiState, servers: usize) -> Option<Self> {
-        let is_tampering = state.tampering.is_some();
+        let is_tampering = state.layers.tampering().is_some();
         let (width, height) = state.strip.room;
         let is_narrow = width < NARROW;
         let full_cards_need =

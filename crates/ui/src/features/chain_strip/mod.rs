@@ -97,7 +97,7 @@ impl Strip {
         state: &UiState,
         members: MemberBlocks,
     ) -> Option<Self> {
-        let (shown, edit) = (branches.shown(), state.tampering.as_deref());
+        let (shown, edit) = (branches.shown(), state.layers.tampering());
         let pointed = state.pointed;
         let layout = Layout::new(state, shown.world().nodes().count())?;
         let logs = Logs::with_commits(shown);
@@ -144,7 +144,7 @@ impl Strip {
             .for_each(|card| card.pointed = pointed.and_then(|target| card.part(target)));
 
         // The selection names one server's block, and any card of that same block is highlighted.
-        if let Some(Selection::Block(server, index)) = state.selection {
+        if let Some(Selection::Block(server, index)) = state.layers.selection() {
             for card in strip.all_cards().filter(|card| card.index == index.0) {
                 let own = logs.block_of(server, index);
                 let hash = own.map(|block| BlockCard::new(&block, card.state).hash);
@@ -240,7 +240,7 @@ fn visible_indexes(
         None => (main.logs.lowest().0, main.tip().0 + u64::from(main.mining().is_some())),
     };
     let lowest = lowest.max(u64::from(newest >= cards)).min(newest);
-    let selected = match (state.tampering.as_deref(), state.selection) {
+    let selected = match (state.layers.tampering(), state.layers.selection()) {
         // While tampering, start one block before the edited one if there is room. The block after
         // the last changed one must be in view, because it shows the broken link.
         (Some(edit), _) => {

@@ -1,6 +1,7 @@
 //! Tests that the sidebar's *Why?* names the extension behind what is seen, and only if it is on.
 
 use super::Inspector;
+use crate::model::layers::Layer;
 use crate::model::selection::UiState;
 use crate::model::standing::Headline;
 use crate::testing::{act, new_simulation, run_ms};
@@ -15,7 +16,7 @@ fn why_after(rules: Rules, faults: &[&str]) -> Inspector {
     faults.iter().for_each(|fault| act(&mut simulation, fault));
     run_ms(&mut simulation, 10_000);
     let why = Some(Headline::of(simulation.world()).question());
-    Inspector::of(&simulation, &UiState { why, ..UiState::default() }, &|_| None).unwrap()
+    Inspector::of(&simulation, &UiState::with(why.map(Layer::Why)), &|_| None).unwrap()
 }
 
 #[test]

@@ -265,11 +265,6 @@ impl Inspector {
         self.disk.as_ref().map(|(server, _)| *server)
     }
 
-    /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
-    pub(crate) fn needs_sidebar(&self) -> bool {
-        self.subject == Subject::Message
-    }
-
     /// Removes the actions that `allows` rejects.
     pub(crate) fn allowed(mut self, allows: impl Fn(&[Action]) -> bool) -> Self {
         let action = |command: &Command| match command {

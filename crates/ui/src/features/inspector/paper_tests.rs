@@ -6,6 +6,7 @@
 
 use super::Inspector;
 use super::paper::{CheckState, Field, InPaper};
+use crate::model::layers::Layer;
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::{Needs, leader_id};
 use crate::testing::{act, fresh, run_ms};
@@ -19,12 +20,8 @@ use raftbank_why::{Checked, Delivery, DeliveryOutcome, OwnEntry, Response, deliv
 use test_effort::effort;
 
 fn inspect(simulation: &Simulation, selection: Selection) -> Inspector {
-    Inspector::of(
-        simulation,
-        &UiState { selection: Some(selection), ..UiState::default() },
-        &|_| None,
-    )
-    .expect("it is selected")
+    Inspector::of(simulation, &UiState::with([Layer::inspector(selection)]), &|_| None)
+        .expect("it is selected")
 }
 
 fn raft(packet: &Packet) -> Option<&Message<Block>> {

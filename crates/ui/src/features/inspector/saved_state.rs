@@ -27,6 +27,7 @@ impl SavedState {
 mod tests {
     use super::*;
     use crate::features::inspector::Inspector;
+    use crate::model::layers::Layer;
     use crate::model::selection::{Selection, UiState};
     use crate::testing::{act, new_simulation, run_ms};
     use raftbank_bank::base::{Rule, Rules, ServerId};
@@ -115,7 +116,7 @@ mod tests {
     #[test]
     fn the_inspector_lists_the_newest_transactions_as_they_are_stored() {
         let (bank, server) = bank();
-        let state = UiState { selection: Some(Selection::Server(server)), ..UiState::default() };
+        let state = UiState::with([Layer::inspector(Selection::Server(server))]);
         let disk = disk(bank.world(), server);
         let edited = |key: &str| {
             let (_, text) = disk.iter().find(|(its, _)| its == key)?;

@@ -3,6 +3,7 @@
 
 use super::Inspector;
 use crate::model::command::Command;
+use crate::model::layers::Layer;
 use crate::model::queries::{can_talk, votes_needed};
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing;
@@ -84,7 +85,7 @@ fn is_stuck(world: &World, id: RequestId) -> bool {
 fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str) {
     let world = simulation.world();
     let selection = Some(Selection::Request(request));
-    let watch = UiState { selection, ..UiState::default() };
+    let watch = UiState::with(selection.map(Layer::inspector));
     let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
     // A retry may reach another server of the leader's group.
     let is_first = state(world, request).attempts == 1;
@@ -126,10 +127,7 @@ fn a_block_that_may_still_win_gets_a_conditional_prediction() {
                 if leader.block_at(index).is_none_or(|theirs| theirs == server.tip()) {
                     continue;
                 }
-                let watch = crate::model::selection::UiState {
-                    selection: Some(crate::model::selection::Selection::Block(server.id(), index)),
-                    ..crate::model::selection::UiState::default()
-                };
+                let watch = UiState::with([Layer::inspector(Selection::Block(server.id(), index))]);
                 let inspector =
                     super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");
                 let may = inspector.explanation.contains(" may drop");

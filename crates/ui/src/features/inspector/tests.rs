@@ -3,6 +3,7 @@
 
 use super::{Inspector, Moment};
 use crate::model::command::Command;
+use crate::model::layers::Layer;
 use crate::model::queries::votes_needed;
 use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::standing::{Needs, leader, members};
@@ -62,7 +63,7 @@ fn inspect_run(seed: u64) -> Set<&'static str> {
             kinds.insert(inspector.subject.title());
             let wrong = wrong(simulation, &watch, &inspector, &mut tried);
             let now = simulation.world().now();
-            let asked = (watch.selection, watch.why);
+            let asked = (watch.layers.selection(), watch.layers.question());
             assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {inspector:#?}");
         }
         if is_over {
@@ -94,13 +95,13 @@ fn everything(world: &World) -> Vec<UiState> {
         let ids = requests.into_iter().rev().take(4).map(|state| state.request.id);
         selections.extend(ids.chain([RequestId { client, seq: 999 }]).map(Selection::Request));
     }
-    let select = |selection| UiState { selection: Some(selection), ..UiState::default() };
+    let select = |selection| UiState::with([Layer::inspector(selection)]);
     let mut questions = vec![Question::NoLeader];
     questions.extend(servers.iter().map(|id| Question::Server(*id)));
     let voter = |id: &ServerId| Question::Vote { voter: *id, candidate: servers[0] };
     questions.extend(servers.iter().map(voter));
     questions.extend(servers.iter().map(|id| Question::Block { server: *id, height: Index(last) }));
-    let ask = |question| UiState { why: Some(question), ..UiState::default() };
+    let ask = |question| UiState::with([Layer::Why(question)]);
     selections.into_iter().map(select).chain(questions.into_iter().map(ask)).collect()
 }
 
@@ -116,7 +117,7 @@ fn wrong(
         .or_else(|| moments(inspector).find_map(|moment| dead_link(trace, moment)))
         .or_else(|| refused(world, inspector, tried))
         .or_else(|| contradicts_itself(inspector))
-        .or_else(|| match watch.selection? {
+        .or_else(|| match watch.layers.selection()? {
             Selection::Server(id) => untrue_of_server(world, id, &inspector.explanation),
             Selection::Request(id) => untrue_of_request(world, id, inspector),
             _ => None,
@@ -267,10 +268,8 @@ fn a_cut_link_across_a_partition_still_offers_to_heal() {
     for cuts in ["run 1ms", "cut S1 -> S2", "cut S1 -> S2; cut S2 -> S1"] {
         let bank =
             crate::testing::play(&format!("cluster servers=3; partition S1 | S2 S3; {cuts}"));
-        let state = UiState {
-            selection: Some(Selection::link("S1".parse().unwrap(), "S2".parse().unwrap())),
-            ..UiState::default()
-        };
+        let link = Selection::link("S1".parse().unwrap(), "S2".parse().unwrap());
+        let state = UiState::with([Layer::inspector(link)]);
         let inspector = Inspector::of(bank.shown(), &state, &|_| None).unwrap();
         let best = inspector.actions.iter().find(|button| button.is_best).unwrap();
         assert_eq!(best.commands, [Command::Act(Action::Heal)], "{cuts}");

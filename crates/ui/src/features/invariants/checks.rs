@@ -165,7 +165,10 @@ fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
         requests.iter().any(|state| state.request.id == id && state.status == Status::Pending);
     let current = tracker.rows.iter().filter(|row| row.state == RowState::Current).count();
     require!(current == usize::from(is_pending), "tracker: {tracker:?}");
-    require!(!tracker.status.starts_with("paid") || is_answered, "tracker: {tracker:?}");
+    // A second payment is reported as soon as it is committed, and a first one with its reply.
+    let commits = record.commits.iter().filter(|(paid, _)| *paid == id).count();
+    let is_earned = if tracker.status == "paid twice" { commits > 1 } else { is_answered };
+    require!(!tracker.status.starts_with("paid") || is_earned, "tracker: {tracker:?}");
     let holders = record.holders.get(&id).map_or(0, |servers| servers.len());
     let is_queued =
         running(world).any(|server| server.mempool().iter().any(|queued| queued.id == id));
@@ -188,7 +191,7 @@ fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
             ["Replicating:", "on", count, "of", "the", needed, _] => {
                 !is_done && number(count) < number(needed) && number(count) <= holders
             }
-            ["Paid", "again"] => record.commits.iter().filter(|(paid, _)| *paid == id).count() > 1,
+            ["Paid", "again"] => commits > 1,
             _ => true,
         };
         require!(is_true, "tracker’s row {row:?}: {tracker:?}");

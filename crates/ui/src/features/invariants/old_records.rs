@@ -3,6 +3,7 @@
 use crate::features::clients::Account;
 use crate::features::inspector::Inspector;
 use crate::features::tracker::Tracker;
+use crate::model::layers::Layer;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::requests::{RequestSummary, pending, refused_requests};
 use crate::testing::{act, new_simulation, run_ms};
@@ -37,7 +38,7 @@ pub(crate) fn with_old_record(actions: &[&str]) -> Simulation {
 fn descriptions(simulation: &Simulation) -> [String; 5] {
     let id = RequestId { client: alice(), seq: 1 };
     let world = simulation.world();
-    let state = UiState { selection: Some(Selection::Request(id)), ..UiState::default() };
+    let state = UiState::with([Layer::inspector(Selection::Request(id))]);
     let tracker = Tracker::of(simulation, id).expect("Alice remembers it");
     [
         raftbank_why::answer(world, simulation.trace(), &Question::Request(id)).to_string(),

@@ -141,7 +141,7 @@ impl Options {
             pane,
             progress: if is_brief { Progress::WhereLogsDiffer } else { Progress::Shown },
             lists_clients: place == Place::Main,
-            selection: state.selection,
+            selection: state.layers.selection(),
             pointed: state.pointed,
             highlighted: state.emphasis.highlighted.clone(),
             ..Self::default()

@@ -9,6 +9,7 @@ use crate::features::sidebar::banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::violation;
 use crate::model::command::{Command, LessonCommand};
+use crate::model::layers::Level;
 use crate::model::queries::lies::{is_accused, liars};
 use crate::model::sidebar::{ButtonStyle, Footer, FooterButton, Suggestion, Title, Tone};
 use crate::model::standing::repair::is_damaged;
@@ -135,7 +136,7 @@ impl Why {
     /// Explains the headline, and names the worst hindrance. Searches for a leader's election and
     /// for cures wait until the answer is open.
     fn of(headline: &Headline, input: &NarrationInput) -> Self {
-        let (simulation, is_open) = (input.simulation, input.is_explaining);
+        let (simulation, is_open) = (input.simulation, input.layers.has(Level::ShortAnswer));
         let (world, view) = (simulation.world(), simulation.world().view());
         let hindrance = Hindrance::all(world, &view).first().copied();
         let is_all_well = matches!(headline.leadership, Claim::Leads(_))

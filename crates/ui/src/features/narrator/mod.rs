@@ -18,6 +18,7 @@ use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::imported_run::ImportedRun;
 use crate::features::sidebar::{lie, violation};
 use crate::model::command::{BankId, BanksCommand, Command};
+use crate::model::layers::{Layer, Layers, Level};
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
 use crate::model::sidebar::Receipt;
@@ -56,8 +57,7 @@ pub(crate) struct NarrationInput<'a> {
     pub earlier_breaches: &'a Breaches,
     /// The copy that was kept of this bank before it was tampered with.
     pub kept_copy: Option<BankId>,
-    /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
-    pub is_explaining: bool,
+    pub layers: &'a Layers,
 }
 
 impl NarrationInput<'_> {
@@ -99,10 +99,6 @@ pub(crate) struct Narrator {
     dismissed: Set<EventId>,
     /// The last event before the visitor's newest action. Alarms up to it have given way.
     aside_up_to: Option<EventId>,
-    /// The current step of the signature check for a proved lie.
-    pub checked: Option<usize>,
-    /// The result of checking a receipt, while it is shown.
-    pub receipt: Option<Receipt>,
     /// The notice about a bank that `localStorage` had lost, until it is dismissed.
     pub rescue: Option<Notice>,
     pub undo_offer: Option<UndoOffer>,
@@ -120,14 +116,11 @@ impl Narrator {
     /// Dismisses the alarm for the violation or proved lie at this event.
     pub(crate) fn dismiss(&mut self, event: EventId) {
         self.dismissed.insert(event);
-        self.checked = None;
     }
 
-    /// Lets a receipt, and the alarms up to this event, give way to a new action.
+    /// Lets the alarms up to this event give way to a new action.
     pub(crate) fn put_aside(&mut self, last_event: EventId) {
         self.aside_up_to = Some(last_event);
-        self.checked = None;
-        self.receipt = None;
     }
 
     pub(crate) fn bring_back(&mut self) {
@@ -140,13 +133,13 @@ impl Narrator {
         if let Some(text) = &input.loading {
             return Narration::Notice(loading(text));
         }
-        if let Some(receipt) = &self.receipt {
-            return Narration::Receipt(receipt.clone());
+        if let Some(Layer::Receipt(receipt)) = input.layers.at(Level::Receipt) {
+            return Narration::Receipt(Receipt::clone(receipt));
         }
         if let Some(refusal) = banner::refused(&input.banners) {
             return Narration::Notice(refusal);
         }
-        // An alarm waits only for the words that the sender has given the run.
+        // A shared run's cover goes before an alarm only if its sender has given it a name or a caption.
         let has_words = |run: &ImportedRun| run.name.is_some() || run.caption.is_some();
         let notice = match (self.banner(input), cover(input)) {
             (None, Some(cover)) if input.kind.description().is_some_and(has_words) => {
@@ -196,9 +189,12 @@ impl Narrator {
             is_new(*event) && !self.dismissed.contains(event) && is_accused(world, found.lie.liar)
         });
         if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
-            let checked = self.checked.and_then(|step| lie::checked(world, found, step));
-            let alarm = || input.with_ways_out(lie::alarm(simulation, event, found));
-            return Some(checked.map_or_else(alarm, Narration::SignatureCheck));
+            if let Some(Layer::SignatureCheck(step)) = input.layers.at(Level::SignatureCheck)
+                && let Some(check) = lie::checked(world, found, *step)
+            {
+                return Some(Narration::SignatureCheck(check));
+            }
+            return Some(input.with_ways_out(lie::alarm(simulation, event, found)));
         }
         let later = simulation.checkers().violations().filter(|found| is_new(found.event));
         let first = violation::first(simulation).filter(|found| is_new(found.event));

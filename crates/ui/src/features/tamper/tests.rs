@@ -3,6 +3,7 @@
 use super::TamperPanel;
 use crate::features::workspace::chain::chain;
 use crate::features::workspace::testing::{Bank, act, advance, from_scenario};
+use crate::model::layers::Layer;
 use crate::model::selection::UiState;
 use crate::model::standing::logs::Logs;
 use crate::model::tamper::{Reaction, Tampering};
@@ -160,7 +161,7 @@ fn a_written_edit_is_refused_and_repaired() {
     mine(&bank, &mut edit, usize::MAX);
     write(&mut bank, &mut edit);
     let rows = |bank: &Bank, edit: &Tampering| {
-        let state = UiState { tampering: Some(Rc::new(edit.clone())), ..UiState::default() };
+        let state = UiState::with([Layer::Tamper(Rc::new(edit.clone()))]);
         chain(bank, &state).rows.len()
     };
     let mut all = text(&bank, &mut edit);

@@ -51,7 +51,7 @@ pub(crate) enum ViewModel {
 impl ViewModel {
     /// Builds the view model of a tab for the displayed moment.
     pub(crate) fn of(tab: Tab, branches: &Branches, state: &selection::UiState) -> Self {
-        let (shown, selection) = (branches.shown(), state.selection);
+        let (shown, selection) = (branches.shown(), state.layers.selection());
         match tab {
             Tab::Logs => {
                 let options = Options::of(Place::Workspace, state.workspace.logs, state);

@@ -10,6 +10,7 @@ use crate::features::branches::Comparison;
 use crate::features::inspector::Inspector;
 use crate::features::logs::{CellState, LogRows, Options};
 use crate::features::share::print::Printout;
+use crate::model::layers::Layer;
 use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::workspace::FollowState;
 use crate::model::workspace::axis::{Target, View};
@@ -48,8 +49,8 @@ fn struck(amount: u64) -> String {
 }
 
 fn inspect(bank: &Bank, selection: Option<Selection>, question: Option<Question>) -> Inspector {
-    let mut state = UiState { why: question, ..UiState::default() };
-    state.selection = selection;
+    let state =
+        UiState::with(selection.map(Layer::inspector).into_iter().chain(question.map(Layer::Why)));
     Inspector::of(bank.shown(), &state, &|_| None).expect("it is inspected")
 }
 

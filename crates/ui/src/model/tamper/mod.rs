@@ -11,6 +11,7 @@ mod forecast;
 
 pub(crate) use forecast::Reaction;
 
+use crate::model::command::Actor;
 use crate::model::standing::logs::Logs;
 use crate::model::standing::paid;
 use crate::text::input;
@@ -21,7 +22,7 @@ use raftbank_bank::chain::forge::{self, Forgery};
 use raftbank_bank::disk::Disk;
 use raftbank_bank::disk::layout::ServerKey;
 use raftbank_sim::sim::view::Log;
-use raftbank_sim::sim::{Action, World};
+use raftbank_sim::sim::{Action, Stamped, World};
 
 /// The limit on the expected number of hashes for mining again. More would take minutes.
 const ATTEMPTS_MAX: u64 = 1 << 24;
@@ -55,6 +56,8 @@ pub(crate) enum TamperCommand {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Tampering {
     pub server: ServerId,
+    /// Whoever gave the last command. The guide covers the panel until that is the visitor.
+    pub actor: Actor,
     /// The bank's block, with which the edit is compared.
     pub original: Block,
     /// The server's block when the edit began. It differs if the server has an earlier forgery.
@@ -69,6 +72,8 @@ pub(crate) struct Tampering {
     pub mining: Option<usize>,
     /// The actions that restore the disk. Empty until the edit is written.
     pub restore: Vec<Action>,
+    /// The last action of the write, and its position among the run's actions.
+    pub written_by: Option<(usize, Stamped)>,
     /// The position of the payment that the block's card offers for editing.
     pub chosen: usize,
     /// The predicted reaction to a restart, and the server's last index when it was predicted.
@@ -123,6 +128,7 @@ impl Tampering {
         let before = state_at(world, &logs, log, index.previous()?)?;
         Some(Self {
             server,
+            actor: Actor::Visitor,
             original,
             held,
             before,
@@ -130,6 +136,7 @@ impl Tampering {
             mined,
             mining: None,
             restore: Vec::new(),
+            written_by: None,
             chosen: 0,
             forecast: None,
         })
@@ -149,6 +156,12 @@ impl Tampering {
     pub(crate) fn has_original(&self, logs: &Logs) -> bool {
         let log = logs.get(self.server).filter(|log| self.height() > log.base);
         log.and_then(|log| logs.at(log, self.height()).block()).as_ref() == Some(&self.held)
+    }
+
+    /// Whether the edit was written, but only after this moment or in another branch.
+    pub(crate) fn is_written_elsewhere(&self, world: &World) -> bool {
+        let write = self.written_by.as_ref();
+        write.is_some_and(|(position, action)| world.actions().get(*position) != Some(action))
     }
 
     /// Whether the edit was written and is still on the disk.

@@ -5,6 +5,7 @@
 use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::branch_name;
+use crate::model::command::Actor;
 use crate::model::queries::isolation::rejoin;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Action;
@@ -22,19 +23,19 @@ pub(crate) enum ActionError {
 }
 
 impl Controller {
-    /// Applies an action, or shows the reason why it was refused.
+    /// Applies the visitor's action, or shows the reason why it was refused.
     pub(crate) fn act(&mut self, mut action: Action) {
         if self.waits_for_student() {
             return self.remind_of_student();
         }
         self.route_in_tour(&mut action);
         self.route_in_compare(&mut action);
-        let result = self.try_act(action);
+        let result = self.try_act(action, Actor::Visitor);
         self.show_error(result);
     }
 
     /// Applies an action at the moment that is shown. In the past, that starts a branch.
-    pub(super) fn try_act(&mut self, action: Action) -> Result<(), ActionError> {
+    pub(crate) fn try_act(&mut self, action: Action, actor: Actor) -> Result<(), ActionError> {
         if self.session.is_stale() {
             return Err(ActionError::Stale);
         }
@@ -50,11 +51,12 @@ impl Controller {
 
         // The user means the moment that they have moved to, even if it is not shown yet.
         self.finish_seek();
+        let was_playing = self.session.run.playing;
         let was_in_script = self.is_in_script();
         self.platform.record_attempt(self.simulation(), &action);
         let name = branch_name(&action, self.simulation().world().now());
         let result = self.session.act(action.clone()).map(|acted| {
-            if self.branches().is_live_now() {
+            if actor != Actor::Plan && self.branches().is_live_now() {
                 self.interrupt_plan(&action);
             }
             self.show_error(acted.settings_saved);
@@ -74,16 +76,10 @@ impl Controller {
         });
         self.platform.record_progress(self.tip());
         self.grade();
+        if actor == Actor::Api {
+            self.session.run.playing &= was_playing;
+        }
         result.map_err(ActionError::Refused)
-    }
-
-    /// Applies an action of the JavaScript API, `window.raftbank`. Its caller moves time itself, so
-    /// the action does not end a lesson's pause.
-    pub(crate) fn act_for_script(&mut self, action: Action) -> Result<(), ActionError> {
-        let was_playing = self.session.run.playing;
-        let result = self.try_act(action);
-        self.session.run.playing &= was_playing;
-        result
     }
 
     /// Restores all of a server's links, or none if a challenge forbids any of that.

@@ -8,6 +8,8 @@ use crate::features::attacks::{
 };
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
+use crate::model::command::Actor;
+use crate::model::layers::Layer;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
@@ -42,9 +44,8 @@ impl Controller {
         let own = &self.session.run;
         let history = own.branches.live().history();
         let Some(kind) = next else {
-            self.screen.shows_ending = true;
-            let headline = self.ending().map(|ending| ending.headline.join(" "));
-            self.screen.announcement = headline.unwrap_or_default().into();
+            self.layers_mut().open(Layer::Ending);
+            self.screen.announcement = self.ending().headline.join(" ").into();
             return self.skip_announcements();
         };
         let sandbox = Sandbox::needed(kind, history.tip(), &own.attacks.sequence);
@@ -90,7 +91,7 @@ impl Controller {
     /// Updates the score, and takes the steps of the plan that are due.
     pub(super) fn follow_attacks(&mut self) {
         let Some(attacker) = self.attacker() else { return };
-        if self.screen.state.tampering.is_none() {
+        if self.layers().tampering().is_none() {
             self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
         }
         self.update_score(attacker);
@@ -134,35 +135,36 @@ impl Controller {
         if !self.may_plan_advance() || is_being_read {
             return false;
         }
-        // The plan and the guide are set aside meanwhile, so that the plan's actions end neither.
         let run = &mut self.session.run;
-        let Some(mut plan) = run.attacks.plan.take() else { return false };
-        let mut guide = run.attacks.guide.take();
-        let transcript = std::mem::take(&mut run.attacks.transcript);
-        let row = run.attacks.row_of(plan.kind, run.kind.sandbox());
+        let Some(kind) = run.attacks.plan.as_ref().map(|plan| plan.kind) else { return false };
+        let row = run.attacks.row_of(kind, run.kind.sandbox());
         let has_result = row.as_ref().is_some_and(|row| row.completes.is_some());
-        let step = plan.advance(run.branches.shown(), has_result);
-        let goes_on = !matches!(step, Some(Step::Finish | Step::GiveUp));
-        let has_stepped = step.is_some();
-        match step {
-            None => {}
-            Some(Step::Act(actions)) => actions.into_iter().for_each(|action| self.act(action)),
+        let plan = run.attacks.plan.as_mut();
+        match plan.and_then(|plan| plan.advance(run.branches.shown(), has_result)) {
+            None => return false,
+            Some(Step::Act(actions)) => {
+                for action in actions {
+                    let result = self.try_act(action, Actor::Plan);
+                    self.show_error(result);
+                }
+            }
             Some(Step::Tamper(commands)) => {
-                commands.into_iter().for_each(|command| self.tamper(command))
+                commands.into_iter().for_each(|command| self.tamper(command, Actor::Plan))
             }
             Some(Step::Finish) => {
+                run.attacks.plan = None;
+                let mut guide = run.attacks.guide.take();
                 self.session.own_bank().attacks.sequence.end();
-                guide.iter_mut().for_each(|guide| guide.finish(&self.scene(), row.as_ref()))
+                guide.iter_mut().for_each(|guide| guide.finish(&self.scene(), row.as_ref()));
+                self.session.run.attacks.guide = guide;
             }
             Some(Step::GiveUp) => {
+                run.attacks.plan = None;
                 self.session.own_bank().attacks.sequence.has_stalled = true;
                 self.show_notice(GIVEN_UP);
             }
         }
-        self.session.run.attacks.plan = goes_on.then_some(plan);
-        self.session.run.attacks.guide = guide;
-        self.session.run.attacks.transcript = transcript;
-        has_stepped && goes_on
+        self.session.run.attacks.plan.is_some()
     }
 
     /// Whether an action would land at the end of the live branch, and in the bank that is shown.
@@ -177,8 +179,8 @@ impl Controller {
         let run = &self.session.run;
         let Some(plan) = &run.attacks.plan else { return false };
         let is_covered = self.navigation.tool.is_some()
-            || self.is_learning()
-            || (plan.kind == Kind::Forgery && self.screen.state.panel.is_some());
+            || self.layers().has_learn()
+            || (plan.kind == Kind::Forgery && self.layers().panel().is_some());
         let is_held = self.waits_for_play() && plan.is_still();
         self.attacker().is_some() && self.may_attack() && !is_covered && !is_held
     }
@@ -209,9 +211,7 @@ impl Controller {
     /// Executes the visitor's own command in the Tamper panel, which takes over from any plan.
     pub(super) fn tamper_by_hand(&mut self, command: TamperCommand) {
         self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
-        let step = self.session.run.attacks.guide.as_ref().and_then(Guide::step);
-        self.screen.shows_evidence |= step == Some(Kind::Forgery);
-        self.tamper(command);
+        self.tamper(command, Actor::Visitor);
     }
 
     pub(super) fn attacks_panel(&self, extent: Extent) -> Option<Rc<Panel>> {
@@ -246,12 +246,8 @@ impl Controller {
         if is_left && self.sandbox().is_none() { next.into_link() } else { next }
     }
 
-    /// Builds the ending, while it takes the place of the bank's state in the sidebar.
-    pub(crate) fn ending(&self) -> Option<Ending> {
-        let is_shown = self.screen.shows_ending && self.branches().is_live_now();
-        is_shown.then(|| {
-            Ending::of(&self.session.run.attacks.sequence, self.session.status().is_saved())
-        })
+    pub(super) fn ending(&self) -> Ending {
+        Ending::of(&self.session.run.attacks.sequence, self.session.status().is_saved())
     }
 
     pub(super) fn sandbox(&self) -> Option<Sandbox> {

@@ -5,6 +5,7 @@
 use super::Controller;
 use crate::features::sidebar::backup;
 use crate::model::command::Command;
+use crate::model::layers::Level;
 use crate::model::sidebar::Notice;
 use crate::model::tamper::TamperCommand;
 use raftbank_sim::sim::Action;
@@ -53,7 +54,7 @@ impl Controller {
         match outcome {
             Ok(()) => commands.into_iter().for_each(|command| drop(self.execute(command))),
             Err(error) => {
-                self.screen.state.panel = None;
+                self.close_from(Level::Panel);
                 self.screen.backup = Backup::Refused { why: error.to_string(), commands };
                 if let Some(question) = self.backup_question() {
                     let reason = question.explanation.unwrap_or_default();
@@ -71,7 +72,7 @@ impl Controller {
     fn is_untolerated(&self, command: &Command) -> bool {
         match command {
             Command::Tamper(TamperCommand::Write) => {
-                self.screen.state.tampering.as_ref().is_some_and(|edit| !edit.is_written())
+                self.layers().tampering().is_some_and(|edit| !edit.is_written())
             }
             Command::Act(action) => {
                 matches!(*action, Action::Edit { .. } | Action::Lie { trick: Some(_), .. })

@@ -78,7 +78,7 @@ impl Controller {
     /// and timers too, and a second bank beside this one need not be calm.
     pub(crate) fn is_calm(&self) -> bool {
         let state = &self.screen.state;
-        let shows_details = state.selection.is_some() || state.shows_workspace;
+        let shows_details = state.layers.selection().is_some() || state.shows_workspace;
         let shows_two_banks = self.is_diagram_replaced() || self.branches().compared().is_some();
         self.clock.rest.has_result() && !shows_details && !shows_two_banks
     }
@@ -104,13 +104,13 @@ impl Controller {
         // apply in Compare, where Bitcoin's side has its result many blocks after Raft's.
         let has_result = self.clock.rest.has_result() && !self.is_diagram_replaced();
         let reasons = [
-            (Owner::Share, state.panel == Some(Panel::Share)),
-            (Owner::Tamper, state.tampering.as_ref().is_some_and(|edit| edit.holds_clock(world))),
+            (Owner::Share, state.layers.panel() == Some(Panel::Share)),
+            (Owner::Tamper, state.layers.tampering().is_some_and(|edit| edit.holds_clock(world))),
             (Owner::Past, is_in_past),
             (Owner::Search, self.is_searching()),
             (Owner::Workbook, self.waits_for_student()),
             (Owner::Tool, self.navigation.tool.is_some()),
-            (Owner::Loading, self.loading_progress().is_some()),
+            (Owner::Loading, self.shows_progress()),
             (Owner::ReducedMotion, has_result && self.platform.prefers_reduced_motion()),
         ];
         for (owner, has_reason) in reasons {

@@ -7,8 +7,9 @@ use super::room::Room;
 use super::{Controller, Effect};
 use crate::features::lesson::player::PlaybackRequest;
 use crate::features::timeline::Speed;
-use crate::model::command::{Command, Download, LessonCommand, SearchCommand};
+use crate::model::command::{Actor, Command, Download, LessonCommand, SearchCommand};
 use crate::model::hand_in::Delivery;
+use crate::model::layers::{Layer, Level};
 use crate::model::selection::Panel;
 use crate::model::share_options::ShareEdit;
 use crate::model::tamper::TamperCommand;
@@ -75,16 +76,18 @@ impl Controller {
 
             // These change what is selected, open or laid out. Escape closes the Tamper panel as
             // its own button does.
-            Command::Select(None) if self.screen.state.tampering.is_some() => {
-                self.tamper(TamperCommand::Close)
+            Command::Select(None) if self.layers().tampering().is_some() => {
+                self.tamper(TamperCommand::Close, Actor::Visitor)
             }
             Command::Select(selection) => self.select(selection),
             Command::ServerMenu(command) => self.server_menu_command(command),
             Command::Pay(client) => self.screen.state.paying = client,
             Command::Pane(pane) => self.screen.state.pane = pane,
             Command::Blocks(index) => self.screen.state.blocks_to = index,
-            Command::Why(question) => self.screen.state.why = question,
-            Command::Explain(is_shown) => self.screen.state.is_explaining = is_shown,
+            Command::Why(Some(question)) => self.layers_mut().open(Layer::Why(question)),
+            Command::Why(None) => self.layers_mut().close(Level::Why),
+            Command::Explain(true) => self.layers_mut().open(Layer::ShortAnswer),
+            Command::Explain(false) => self.layers_mut().close(Level::ShortAnswer),
             Command::ShowWorkspace(is_open) => self.show_workspace(is_open),
             Command::SearchEvents(query) => self.search_events(query),
             // Panning sends many commands, and affects only the open views.
@@ -94,13 +97,17 @@ impl Controller {
             }
             Command::Workspace(command) => self.workspace_command(command),
             Command::Strip(command) => self.strip_command(command),
-            Command::DismissAlarm(event) => self.screen.narrator.dismiss(event),
+            Command::DismissAlarm(event) => {
+                self.screen.narrator.dismiss(event);
+                self.layers_mut().close(Level::SignatureCheck);
+            }
             Command::ShowAlarm => {
-                self.screen.shows_evidence = true;
+                self.layers_mut().open(Layer::Evidence);
                 self.screen.narrator.bring_back();
             }
-            Command::CheckLie(step) => self.screen.narrator.checked = step,
-            Command::CloseReceipt => self.screen.narrator.receipt = None,
+            Command::CheckLie(Some(step)) => self.layers_mut().insert(Layer::SignatureCheck(step)),
+            Command::CheckLie(None) => self.layers_mut().close(Level::SignatureCheck),
+            Command::CloseReceipt => self.layers_mut().close(Level::Receipt),
             Command::Dismiss(index) => self.dismiss_banner(index),
             Command::OfferNewVersion => self.offer_new_version(),
             Command::Display(display) => self.set_display(display),
@@ -173,9 +180,7 @@ impl Controller {
                 self.show_tool(Some(Tool::Change(script.unwrap_or(CHANGE.into()))));
             }
             Command::Lab(exercise) => self.open_lab(exercise),
-            Command::Learn if self.screen.state.panel == Some(Panel::Learn) => {
-                self.screen.state.panel = None
-            }
+            Command::Learn if self.layers().panel() == Some(Panel::Learn) => self.show_panel(None),
             Command::Learn => self.open_learn(),
             Command::OpenLesson(name) => self.begin_lesson(name),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
@@ -217,7 +222,7 @@ impl Controller {
         let state = &mut self.screen.state;
         state.shows_workspace = is_open;
         // These two panels would cover the workspace.
-        state.panel.take_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
+        state.layers.close_panel_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
     }
 
     fn search_events(&mut self, query: Query) {
@@ -235,6 +240,8 @@ impl Controller {
 
     fn jump_to_event(&mut self, event: u64) {
         self.seek_to_event(event);
+        // The event gets the headline, which the short answer would keep for the bank.
+        self.layers_mut().close(Level::ShortAnswer);
         self.effects.push_back(Effect::ScrollToCluster);
     }
 }

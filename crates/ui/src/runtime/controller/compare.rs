@@ -209,12 +209,19 @@ impl Controller {
 
     /// Whether a tool, Learn or a second branch takes the place of Compare.
     fn is_covered(&self) -> bool {
-        self.navigation.tool.is_some() || self.is_learning() || self.branches().compared().is_some()
+        self.navigation.tool.is_some()
+            || self.layers().has_learn()
+            || self.branches().compared().is_some()
     }
 
     /// Returns whether Compare is on screen.
     fn is_comparing(&self) -> bool {
         self.compare_options().is_some() && !self.is_covered()
+    }
+
+    /// Whether Compare is on screen, and has its first picture.
+    pub(super) fn shows_compare(&self) -> bool {
+        self.is_comparing() && self.comparing.is_some()
     }
 
     /// Returns whether Compare or a lesson's race takes the diagram's place.

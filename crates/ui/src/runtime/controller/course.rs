@@ -7,6 +7,7 @@ use crate::features::lesson::player::Source;
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
+use crate::model::layers::Level;
 use crate::runtime::session::SessionCommand;
 use raftbank_scenario::library::{Entry, LIBRARY};
 use raftbank_scenario::{Scenario, TextOrigin, library, to_text};
@@ -19,7 +20,7 @@ impl Controller {
     pub(super) fn begin_lesson(&mut self, name: &'static str) {
         // Loading the tour that is open would replace the visitor's bank.
         if name == library::TOUR && self.is_in_tour() {
-            self.screen.state.panel = None;
+            self.close_from(Level::Panel);
             return self.cancel_loading();
         }
         self.sync_homework();
@@ -50,7 +51,7 @@ impl Controller {
             ),
             None => {
                 // Close the panel, so that the banner is visible.
-                self.screen.state.panel = None;
+                self.close_from(Level::Panel);
                 let lesson = library::find(name);
                 self.session.run.sticky_banners.push(Banner::NoLesson { lesson });
             }

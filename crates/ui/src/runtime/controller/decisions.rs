@@ -3,8 +3,7 @@
 use super::Controller;
 use crate::features::attacks::Attacker;
 use crate::features::decisions::{DecisionList, Focus};
-use crate::features::narrator::Narration;
-use crate::model::explanation::Explanation;
+use crate::model::layers::Level;
 use crate::model::shortcuts::Stride;
 use crate::model::standing::Awaited;
 use raftbank_bank::base::Time;
@@ -100,7 +99,7 @@ impl Controller {
 
     /// Gives the headline to the result of a step, for as long as its moment is shown.
     fn set_focus(&mut self, focus: Focus) {
-        self.screen.state.is_explaining = false;
+        self.layers_mut().close(Level::ShortAnswer);
         self.screen.state.jumped = None;
         self.screen.stepped = Some((self.simulation().trace().last_id(), focus));
     }
@@ -117,7 +116,7 @@ impl Controller {
     pub(super) fn decision_list(&self) -> DecisionList {
         let is_still = !self.session.run.playing
             || (self.branches().viewed().looks_back() && !self.is_playing());
-        let has_headline = is_still && !self.screen.state.is_explaining;
+        let has_headline = is_still && !self.layers().has(Level::ShortAnswer);
         let focus = has_headline.then(|| self.chosen_focus().unwrap_or(Focus::Latest));
         let is_crowded = has_headline && self.screen.follower.tracker(self.simulation()).is_open();
         DecisionList::of(
@@ -126,16 +125,6 @@ impl Controller {
             focus,
             LINES - usize::from(is_crowded),
         )
-    }
-
-    /// Returns the decision in the sidebar's headline, unless the guide has that.
-    pub(super) fn shown_decision(&self) -> Option<Explanation> {
-        let is_shown = !self.is_playing()
-            && self.ending().is_none()
-            && !self.is_looking_elsewhere()
-            && self.screen.state.tampering.is_none()
-            && matches!(self.narration(), Narration::Bank(_));
-        Some(is_shown.then(|| self.decision_list().current)??.explanation)
     }
 
     /// Whether the visitor has asked for the decision in the headline, and so wants to hear it.

@@ -1,4 +1,4 @@
-//! Decides when the guide has the sidebar, and gives its sentences their time.
+//! Moves the guide along with the run, and gives its sentences their time.
 //!
 //! The [`Guide`] leads from a first visit's first sight, and from each press on *Next*, until the visitor
 //! acts by hand.
@@ -6,11 +6,10 @@
 use super::Controller;
 use crate::features::attacks::guide::{GuidePage, Scene, Transcript};
 use crate::features::attacks::{Guide, Kind, Plan, Sandbox, suits_guide};
-use crate::features::narrator::Narration;
 use crate::features::timeline::Speed;
 use crate::features::timeline::auto_speed::Reading;
 use crate::model::command::{Command, Travel};
-use crate::model::selection::Panel;
+use crate::model::layers::Level;
 
 /// The `localStorage` key that is set once the visitor has moved on from the guide's opening. It is outside
 /// the bank's prefix: see [`raftbank_bank::disk::layout`].
@@ -22,8 +21,7 @@ impl Controller {
         let bank = self.simulation();
         let leads = suits_guide(kind, bank);
         self.session.run.attacks.guide = leads.then(|| Guide::for_step(kind, bank.world()));
-        self.screen.shows_evidence = false;
-        self.screen.state.is_explaining = false;
+        self.layers_mut().close(Level::ShortAnswer);
         self.screen.state.strip = self.screen.state.strip.rewound();
     }
 
@@ -109,7 +107,7 @@ impl Controller {
         Scene {
             simulation: self.simulation(),
             plan: run.attacks.plan.as_ref(),
-            tampering: self.screen.state.tampering.as_deref(),
+            tampering: self.layers().tampering(),
             scripted_until: run.script.steps.back().map(|last| last.at),
         }
     }
@@ -120,40 +118,20 @@ impl Controller {
         self.session.run.attacks.guide.as_ref().filter(|_| is_shown && self.is_guided())
     }
 
-    /// Builds the guide's page, unless something else has the sidebar. The guide covers only the Tamper
-    /// panel or the alarm that its own step has brought about, and links to that.
-    pub(super) fn shown_guide(&self) -> Option<GuidePage> {
-        let is_in_view = !self.is_looking_elsewhere();
-        let guide = self.session.run.attacks.guide.as_ref();
-        let guide = guide.filter(|_| is_in_view && self.is_guided())?;
-        let tampering = self.screen.state.tampering.as_deref();
-        let is_shown = match (self.narration(), tampering, guide.step()) {
-            (Narration::Bank(_), None, _) => true,
-            (Narration::Bank(_), Some(_), Some(Kind::Forgery))
-            | (Narration::Alarm(_), None, Some(Kind::Lie | Kind::RuleOff)) => {
-                !self.screen.shows_evidence
-            }
-            _ => false,
-        };
-        let page = match self.earlier_page() {
-            _ if !is_shown => return None,
-            // A link leads to the evidence of the present.
-            Some(earlier) => GuidePage { link: None, ..earlier.clone() },
-            None => self.guide()?.page(tampering)?,
-        };
-        Some(GuidePage { back: self.way_back(guide), ..page })
+    /// Returns the guide if it has a page for the moment that is shown, which may be in the past.
+    pub(super) fn speaking_guide(&self) -> Option<&Guide> {
+        let has_page = self.earlier_page().is_some() || self.guide()?.explanation().is_some();
+        self.session.run.attacks.guide.as_ref().filter(|_| has_page && self.is_guided())
     }
 
-    /// Whether the visitor has opened or selected something that is not a step's text.
-    pub(super) fn is_looking_elsewhere(&self) -> bool {
-        let state = &self.screen.state;
-        // Tampering selects its block, and the menu lies over the page unless that is narrow.
-        (state.selection.is_some() && state.tampering.is_none())
-            || state.panel.is_some_and(|panel| panel != Panel::Menu || self.is_narrow())
-            || state.why.is_some()
-            || state.is_explaining
-            || self.search_view().is_some()
-            || self.branches().compared().is_some()
+    pub(super) fn guide_page(&self) -> Option<GuidePage> {
+        let guide = self.speaking_guide()?;
+        let page = match self.earlier_page() {
+            // A link leads to the evidence of the present.
+            Some(earlier) => GuidePage { link: None, ..earlier.clone() },
+            None => guide.page(self.layers().tampering())?,
+        };
+        Some(GuidePage { back: self.way_back(guide), ..page })
     }
 
     /// Returns the guide's sentence for Auto speed.

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 impl Controller {
     pub(super) fn open_hand_in(&mut self) {
-        let form = HandInForm { is_from_learn: self.is_learning(), ..HandInForm::default() };
+        let form = HandInForm { is_from_learn: self.layers().has_learn(), ..HandInForm::default() };
         self.screen.state.hand_in = Some(Rc::new(form));
         self.homework.offered_link = None;
         self.show_panel(Some(Panel::HandIn));
@@ -132,7 +132,11 @@ impl Controller {
     /// Returns the contents of the panel, while it is open.
     pub(crate) fn hand_in_form(&mut self) -> Option<&mut HandInForm> {
         let state = &mut self.screen.state;
-        state.hand_in.as_mut().filter(|_| state.panel == Some(Panel::HandIn)).map(Rc::make_mut)
+        state
+            .hand_in
+            .as_mut()
+            .filter(|_| state.layers.panel() == Some(Panel::HandIn))
+            .map(Rc::make_mut)
     }
 
     /// Fills the open panel with what is stored, and asks for its link if that has changed.

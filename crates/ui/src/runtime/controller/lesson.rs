@@ -15,8 +15,8 @@ use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::auto_speed::Pacer;
 use crate::model::command::{LessonCommand, RunId};
+use crate::model::layers::Level;
 use crate::model::render_schedule::BLOCKING_MS;
-use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::runtime::session::Script;
 use raftbank_scenario::Moment;
@@ -35,8 +35,6 @@ pub(crate) struct LessonState {
     pub(super) problem: Option<Rc<Problem>>,
     /// The text that last came from the editor, a file or a script, and not from a link.
     pub(super) written_text: Option<Rc<str>>,
-    /// The panel that was open when loading started, such as the editor. It reopens on an error.
-    pub(super) opened_from: Option<Panel>,
     /// The shown run as a scenario, once the user has asked for it.
     pub(super) run_text: Option<Rc<str>>,
     /// The run in which a kept attempt at its challenge was last opened, and that attempt.
@@ -116,6 +114,10 @@ impl Controller {
             request => {
                 self.enter_tour_step();
                 if self.tour_player().is_some() {
+                    // The tour stays in its run, so nothing else clears what its last step has left.
+                    self.close_from(Level::Selection);
+                    self.screen.state.paying = None;
+                    self.screen.state.strip = self.screen.state.strip.rewound();
                     self.save_progress();
                 }
                 self.apply_request(request);

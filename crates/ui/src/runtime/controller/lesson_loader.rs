@@ -10,6 +10,7 @@ use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
 use crate::features::sidebar::start::step_index;
+use crate::model::layers::{Layer, Level};
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
@@ -60,8 +61,14 @@ impl Start {
 
 /// The current phase of loading a lesson, a kept run or a file of payments.
 pub(super) enum Loading {
-    /// Playing the scenario off screen. `text` is kept for error messages.
-    Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
+    /// Playing the scenario off screen. An error reopens `panel`, such as Learn with its editor.
+    Preparing {
+        preparation: Box<Preparation>,
+        text: Rc<str>,
+        source: Source,
+        start: Start,
+        panel: Option<Panel>,
+    },
     /// Grading a solution of the scenario's challenge.
     Grading { grading: Box<Regrading>, player: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
@@ -102,7 +109,6 @@ impl Controller {
     ) {
         // Cancel any earlier load.
         self.cancel_loading();
-        self.lessons.opened_from = None;
         self.sync_homework();
         match Scenario::parse(text) {
             Ok(scenario) => {
@@ -120,11 +126,12 @@ impl Controller {
                                 .report_not_opened(format!("The link cannot be read: {error}."));
                         }
                     };
-                let loading = Loading::Preparing { preparation, text: text.into(), source, start };
+                let (text, panel) = (text.into(), self.layers().panel());
+                let loading = Loading::Preparing { preparation, text, source, start, panel };
                 self.lessons.loading = Some(loading);
                 self.lessons.problem = None;
                 // Close Learn, so that the lesson or its loading progress is visible.
-                self.lessons.opened_from = self.screen.state.panel.take();
+                self.close_from(Level::Panel);
                 self.continue_loading(BLOCKING_MS);
             }
             Err(error) => self.report_scenario_error(text, &error),
@@ -133,10 +140,6 @@ impl Controller {
 
     fn report_scenario_error(&mut self, text: &str, error: &ScenarioError) {
         self.lessons.problem = Some(Rc::new(Problem::new(text, error)));
-        // Reopen the editor, which shows the error's position.
-        if let Some(panel) = self.lessons.opened_from.take() {
-            self.screen.state.panel = Some(panel);
-        }
         self.show_notice(&format!("The scenario cannot be played: {error}"));
     }
 
@@ -192,16 +195,19 @@ impl Controller {
     /// Does one slice of work, and stores the remainder in `lessons.loading`.
     fn load_slice(&mut self, loading: Loading) {
         match loading {
-            Loading::Preparing { mut preparation, text, source, start } => {
-                match preparation.advance(STEPS_PER_CLOCK_CHECK) {
-                    Ok(false) => {
-                        let loading = Loading::Preparing { preparation, text, source, start };
-                        self.lessons.loading = Some(loading);
-                    }
-                    Ok(true) => self.open_prepared(*preparation, text, source, start),
-                    Err(error) => self.report_scenario_error(&text, &error),
+            Loading::Preparing { mut preparation, text, source, start, panel } => match preparation
+                .advance(STEPS_PER_CLOCK_CHECK)
+            {
+                Ok(false) => {
+                    let loading = Loading::Preparing { preparation, text, source, start, panel };
+                    self.lessons.loading = Some(loading);
                 }
-            }
+                Ok(true) => self.open_prepared(*preparation, text, source, start),
+                Err(error) => {
+                    panel.inspect(|panel| self.layers_mut().open(Layer::Panel(*panel)));
+                    self.report_scenario_error(&text, &error);
+                }
+            },
             Loading::Repeating(repetition) => self.continue_repetition(*repetition),
             Loading::UnreadPayments(text) => self.read_payments(&text),
             Loading::Payments(preparation, reading) => self.continue_payments(preparation, reading),
@@ -290,6 +296,11 @@ impl Controller {
 
     fn report_grading_error(&mut self, error: &SubmissionError) {
         self.report_not_opened(format!("The link cannot be graded: {error}."));
+    }
+
+    /// Whether a load's progress fills the sidebar.
+    pub(super) fn shows_progress(&self) -> bool {
+        self.loading_progress().is_some()
     }
 
     /// Describes the load in progress, with a percentage.

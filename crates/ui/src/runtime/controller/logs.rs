@@ -30,7 +30,7 @@ impl Controller {
     pub(super) fn is_about_logs(&self) -> bool {
         let is_wanted = self.session.run.kind.is_from(Origin::Lab)
             || self.lesson().is_some_and(|player| player.is_about_logs());
-        is_wanted && !self.is_strip_covered() && self.screen.state.tampering.is_none()
+        is_wanted && !self.is_strip_covered() && self.layers().tampering().is_none()
     }
 
     pub(super) fn choose_logs(&mut self, are_shown: bool) {

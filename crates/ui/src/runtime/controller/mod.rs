@@ -58,6 +58,7 @@ mod sidebar;
 mod sidebar_style;
 mod slide;
 mod strip;
+mod subject;
 mod switch;
 mod tamper;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -81,6 +82,7 @@ pub(crate) use update::Views;
 
 use super::session::{LoadTicket, Session};
 use crate::features::race::watch::Watch;
+use crate::model::layers::Layers;
 use crate::model::workspace::OpenViews;
 use crate::platform::address::Display;
 use raftbank_sim::sim::Simulation;
@@ -142,6 +144,14 @@ impl Controller {
     /// Returns the simulation that is shown: the end of a branch, or a moment in its past.
     pub(crate) fn simulation(&self) -> &Simulation {
         self.session.run.branches.shown()
+    }
+
+    pub(crate) fn layers(&self) -> &Layers {
+        &self.screen.state.layers
+    }
+
+    pub(crate) fn layers_mut(&mut self) -> &mut Layers {
+        &mut self.screen.state.layers
     }
 
     pub(crate) fn branches(&self) -> &Branches {

@@ -5,6 +5,7 @@ use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::RunId;
+use crate::model::layers::{Layer, Level};
 use crate::model::selection::Panel;
 use crate::model::tool::LabStart;
 use crate::platform::address::{self, Display, Tool};
@@ -19,8 +20,6 @@ pub(crate) struct Navigation {
     pub(crate) tool: Option<Tool>,
     /// The Log lab's last exercise.
     exercise: Option<Rc<str>>,
-    /// Whether the menu was opened while Learn was shown, so that closing it returns there.
-    is_menu_over_learn: bool,
 }
 
 impl Controller {
@@ -38,36 +37,34 @@ impl Controller {
         if opens && !was_open {
             self.cancel_loading();
         }
-        let panel = &mut self.screen.state.panel;
         // Opening a tool closes any panel. Leaving one closes only the two that a tool can have
         // open.
-        panel.take_if(|panel| opens || matches!(panel, Panel::Share | Panel::Menu));
+        self.layers_mut()
+            .close_panel_if(|panel| opens || matches!(panel, Panel::Share | Panel::Menu));
     }
 
-    /// Shows a panel, or none. Learn stays open below the menu.
     fn stop_presenting(&mut self) {
         if self.screen.display == Display::Lecture {
             self.set_display(Display::Page);
         }
     }
 
+    /// Opens a panel, or closes the top one. Of all panels, only Learn stays open below the menu.
     pub(super) fn show_panel(&mut self, panel: Option<Panel>) {
-        // Learn offers these two, and a slide has no place for them.
+        // A projector has no sidebar for the two panels that can be opened from Learn.
         if matches!(panel, Some(Panel::Glossary | Panel::HandIn)) {
             self.stop_presenting();
         }
         self.prepare_settings(panel);
-        let was_learning = self.is_learning();
-        self.navigation.is_menu_over_learn = was_learning;
-        let shown = &mut self.screen.state.panel;
-        let closes_menu = *shown == Some(Panel::Menu) && panel.is_none();
-        *shown = if closes_menu && was_learning { Some(Panel::Learn) } else { panel };
-    }
-
-    pub(super) fn is_learning(&self) -> bool {
-        match self.screen.state.panel {
-            Some(Panel::Menu) => self.navigation.is_menu_over_learn,
-            panel => panel == Some(Panel::Learn),
+        let layers = self.layers_mut();
+        let is_about_menu = panel.or(layers.panel()) == Some(Panel::Menu);
+        layers.close_from(if is_about_menu && layers.has_learn() {
+            Level::Menu
+        } else {
+            Level::Panel
+        });
+        if let Some(panel) = panel {
+            layers.open(Layer::Panel(panel));
         }
     }
 
@@ -101,7 +98,7 @@ impl Controller {
         match &self.navigation.tool {
             _ if self.lessons.loading.is_some() => None,
             Some(tool) => Some(Place::Tool(tool.clone())),
-            None if self.is_learning() => Some(Place::Learn),
+            None if self.layers().has_learn() => Some(Place::Learn),
             None => Some(self.session.run_place()),
         }
     }
@@ -110,7 +107,7 @@ impl Controller {
     pub(crate) fn follow_address(&mut self, address: &str, entry: Option<RunId>) -> Route {
         self.cancel_loading();
         self.show_tool(None);
-        self.screen.state.panel = None;
+        self.close_from(Level::Panel);
         // Uncovered, another student's lesson would open afresh, and cancel the load of the address.
         if self.homework.is_lesson_outdated && self.lesson().is_some() {
             self.close_imported();
@@ -121,7 +118,7 @@ impl Controller {
     pub(crate) fn open_learn(&mut self) {
         self.cancel_loading();
         self.sync_homework();
-        self.screen.state.panel = Some(Panel::Learn);
+        self.layers_mut().open(Layer::Panel(Panel::Learn));
         self.lessons.problem = None;
         self.lessons.run_text = None;
         self.effects.push_back(Effect::PrefetchLessons);

@@ -1,6 +1,7 @@
 //! The page's response to a pressed action: its result gets the sidebar.
 
 use super::Controller;
+use crate::model::layers::{Layer, Level};
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{self, Verb};
 use raftbank_sim::sim::Action;
@@ -27,7 +28,7 @@ impl Controller {
     /// that result, and stays. So does everything for the actions that only it or a panel offers.
     fn make_room_for(&mut self, action: &Action) {
         use Action::{Crash, Heal, Isolate, Partition, Restart, Submit};
-        let selection = self.screen.state.selection;
+        let selection = self.layers().selection();
         // *Cut off* and *Rejoin* change the partition, and yet are about one server.
         let offered = if let Some(Selection::Server(server)) = selection {
             self.server_actions(server)
@@ -46,20 +47,22 @@ impl Controller {
             _ => return,
         };
         self.clear_sidebar();
-        if is_inspected {
-            self.screen.state.selection = selection;
-            self.screen.has_attacked_selection = matches!(*action, Crash { .. } | Isolate { .. })
+        if let Some(selection) = selection.filter(|_| is_inspected) {
+            let is_attacked = matches!(*action, Crash { .. } | Isolate { .. })
                 || own_move.is_some_and(|own| own.verb == Verb::CutOff);
+            self.layers_mut().insert(Layer::Inspector { selection, is_attacked });
         }
     }
 
     /// Gives the sidebar back to the state of the bank. The list of keys stays while they are tried.
     pub(super) fn clear_sidebar(&mut self) {
-        let keys = self.screen.state.panel.filter(|panel| *panel == Panel::Keys);
-        self.select(None);
+        let has_keys = self.layers().panel() == Some(Panel::Keys);
+        self.close_from(Level::Evidence);
+        if has_keys {
+            self.layers_mut().open(Layer::Panel(Panel::Keys));
+        }
         self.cancel_search();
         self.abandon_loading();
-        self.screen.state.panel = keys;
         self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
     }
 }

@@ -12,6 +12,7 @@ use crate::features::settings::draft::Draft;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::receipt;
 use crate::features::tracker::Follower;
+use crate::model::layers::{Layer, Level};
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::{Selection, UiState};
 use crate::platform::address::Display;
@@ -53,14 +54,8 @@ pub(crate) struct Screen {
     pub(super) settings: Draft,
     /// The open menu of a server, as it was when it was opened.
     pub(super) server_menu: Option<ServerMenu>,
-    /// Whether the sidebar has the ending of *Your attacks*.
-    pub(super) shows_ending: bool,
     /// Whether the visitor has moved on from the guide's opening, in this visit or an earlier one.
     pub(super) has_met_guide: bool,
-    /// Whether the visitor has asked for the alarm or the Tamper panel behind the guide.
-    pub(super) shows_evidence: bool,
-    /// Whether the selected server has been attacked since it was selected.
-    pub(super) has_attacked_selection: bool,
     pub(crate) is_printing: bool,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(crate) needs_paint: bool,
@@ -75,7 +70,6 @@ impl Screen {
         let rescue = self.narrator.rescue.take();
         self.narrator = Narrator::default();
         self.narrator.rescue = rescue;
-        self.shows_ending = false;
         self.follower = Follower::default();
         self.decisions = Latest::default();
         self.stepped = None;
@@ -86,36 +80,34 @@ impl Screen {
 }
 
 impl Controller {
+    /// Closes the layers from this level up. A written forgery stays on the disk.
+    pub(super) fn close_from(&mut self, level: Level) {
+        let state = &mut self.screen.state;
+        if level <= Level::Selection && state.layers.tampering().is_some() {
+            state.strip = state.strip.rewound();
+        }
+        state.layers.close_from(level);
+    }
+
     /// Sets the page-wide selection, and closes whatever would hide the inspector.
     pub(super) fn select(&mut self, selection: Option<Selection>) {
-        self.end_tampering();
-        self.screen.shows_ending = false;
-        self.screen.has_attacked_selection = false;
-
-        // Bring a block into view wherever blocks are shown.
-        if let Some(Selection::Block(_, index)) = selection {
-            self.reveal_block(index);
-            self.reveal_in_strip(index);
-        }
-
-        // The inspector takes the place of a panel or a "Why?" in the sidebar.
-        let state = &mut self.screen.state;
-        state.selection = selection;
-        state.panel = None;
-        if let Some(Selection::Client(_) | Selection::Request(_)) = selection {
-            state.paying = None;
-        }
-        self.screen.state.why = None;
+        self.close_from(Level::Ending);
+        let Some(selection) = selection else { return };
+        self.layers_mut().open(Layer::inspector(selection));
 
         // Point the views that follow one subject at the new one.
         match selection {
-            Some(Selection::Server(_)) => self.screen.state.blocks_to = None,
-            Some(Selection::Request(id)) => {
+            Selection::Server(_) => self.screen.state.blocks_to = None,
+            Selection::Client(_) => self.screen.state.paying = None,
+            Selection::Request(id) => {
+                self.screen.state.paying = None;
                 self.screen.state.workspace.follow.request = Some(id);
                 self.screen.follower.follow(id, self.session.run.branches.shown().world());
             }
-            // Follow the block's first payment.
-            Some(Selection::Block(server, index)) => {
+            // Bring the block into view wherever blocks are shown, and follow its first payment.
+            Selection::Block(server, index) => {
+                self.reveal_block(index);
+                self.reveal_in_strip(index);
                 let server = self.simulation().world().server(server);
                 let block = server.and_then(|server| server.block_at(index));
                 let payment = block.and_then(|block| block.body().transactions.first());
@@ -149,9 +141,8 @@ impl Controller {
 
     /// Closes whatever hides the sidebar's banners.
     pub(crate) fn uncover_banners(&mut self) {
-        self.screen.narrator.receipt = None;
+        self.close_from(Level::Receipt);
         self.screen.state.shows_workspace &= !self.is_narrow();
-        self.select(None);
     }
 
     /// Closes whatever would hide a search or the differences between two branches.
@@ -164,7 +155,8 @@ impl Controller {
     pub(crate) fn check_receipt(&mut self, text: &str) {
         self.abandon_loading();
         self.uncover_banners();
-        self.screen.narrator.receipt = Some(receipt::report(self.simulation().world(), text));
+        let receipt = receipt::report(self.simulation().world(), text);
+        self.layers_mut().open(Layer::Receipt(Rc::new(receipt)));
     }
 
     pub(super) fn dismiss_banner(&mut self, index: usize) {
@@ -178,6 +170,7 @@ impl Controller {
     /// Shows why a link or a file was not opened. That replaces the previous such banner, which may
     /// be about the same link.
     pub(crate) fn report_not_opened(&mut self, why: String) {
+        self.uncover_banners();
         let banners = &mut self.session.run.sticky_banners;
         banners.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
         banners.push(Banner::NotOpened { why });
@@ -202,10 +195,8 @@ impl Controller {
     /// Switches the display mode, and has it recorded in the address.
     pub(super) fn set_display(&mut self, display: Display) {
         self.lay_out_for(display);
-        let state = &mut self.screen.state;
-        state.selection = None;
-        state.panel = None;
-        state.paying = None;
+        self.close_from(Level::Selection);
+        self.screen.state.paying = None;
         self.effects.push_back(Effect::ShowDisplay);
         self.match_tour_to_display();
     }

@@ -106,7 +106,7 @@ impl Controller {
         self.session.run.speed = Speed::Fixed(nearest_speed(end.0 / WATCH_MS));
         self.session.run.pauses_at = Some(end);
         self.play(false);
-        self.screen.state.panel.take_if(|panel| *panel != Panel::Learn);
+        self.layers_mut().close_panel_if(|panel| panel != Panel::Learn);
         self.skip_announcements();
         self.screen.announcement = announcement;
     }
@@ -130,6 +130,11 @@ impl Controller {
         let active = self.search.as_ref()?;
         let replayed = active.search.failure.as_ref()?.get(active.tab)?;
         (self.shows_search_result() && replayed.describes(self.tip().world())).then_some(replayed)
+    }
+
+    /// Whether the search has something to say about the run that is shown.
+    pub(super) fn shows_search(&self) -> bool {
+        self.is_searching() || self.shown_replay().is_some()
     }
 
     /// Returns the sidebar's view of the search, if any.

@@ -5,6 +5,7 @@ use crate::features::balances::ServerBalances;
 use crate::features::diagram::menu::ServerMenu;
 use crate::features::palette::Search;
 use crate::model::command::{Command, ServerMenuCommand};
+use crate::model::layers::{Layer, Level};
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{self, ServerAction};
 use raftbank_bank::base::ServerId;
@@ -42,7 +43,7 @@ impl Controller {
 
     /// Returns what the diagram marks: the server whose menu is open, or else the selection.
     pub(crate) fn marked_selection(&self) -> Option<Selection> {
-        self.server_with_menu().map(Selection::Server).or(self.screen.state.selection)
+        self.server_with_menu().map(Selection::Server).or(self.layers().selection())
     }
 
     pub(super) fn server_menu_command(&mut self, command: ServerMenuCommand) {
@@ -54,9 +55,9 @@ impl Controller {
 
     fn open_server_menu(&mut self, server: ServerId) {
         let menu = self.server_menu(server);
-        let state = &self.screen.state;
-        let is_inspecting =
-            state.selection.is_some() && state.panel.is_none() && state.tampering.is_none();
+        let layers = self.layers();
+        let is_inspecting = matches!(layers.at(Level::Selection), Some(Layer::Inspector { .. }))
+            && layers.panel().is_none();
         if is_inspecting || !menu.has_actions() {
             self.uncover_sheet();
             self.select(Some(Selection::Server(server)));
@@ -71,7 +72,7 @@ impl Controller {
             .shown_server_menu()
             .is_some_and(|menu| menu.entries.iter().any(|entry| entry.command == *command))
         {
-            self.screen.state.panel.take_if(|panel| *panel != Panel::Keys);
+            self.layers_mut().close_panel_if(|panel| panel != Panel::Keys);
         }
         self.screen.server_menu = None;
     }

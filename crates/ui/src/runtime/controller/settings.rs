@@ -4,7 +4,7 @@ use super::Controller;
 use crate::features::banks::Listing;
 use crate::features::settings::draft::{Change, Context, Draft, Keeping};
 use crate::features::settings::{SettingsSummary, SettingsView, is_settings};
-use crate::model::command::SettingsCommand;
+use crate::model::command::{Actor, SettingsCommand};
 use crate::model::selection::Panel;
 use raftbank_sim::sim::{Action, Chaos, Config};
 use raftbank_text::sentence;
@@ -24,7 +24,7 @@ impl Controller {
         let Some(context) = self.settings_context() else { return };
         match self.screen.settings.execute(command, &context) {
             Some(Change::Network(settings)) => {
-                let result = self.try_act(Action::Network { settings });
+                let result = self.try_act(Action::Network { settings }, Actor::Visitor);
                 if result.is_ok() {
                     self.session.run.config.network = settings;
                 }
@@ -43,7 +43,7 @@ impl Controller {
     /// Updates the draft, before this panel takes the place of the open one. Edits last only while
     /// Settings stays open.
     pub(super) fn prepare_settings(&mut self, panel: Option<Panel>) {
-        let open = self.screen.state.panel;
+        let open = self.layers().panel();
         if !open.is_some_and(is_settings) {
             self.screen.settings = Draft::default();
         } else if panel != open {
@@ -52,7 +52,7 @@ impl Controller {
     }
 
     fn settings_context(&self) -> Option<Context> {
-        let panel = self.screen.state.panel.filter(|panel| is_settings(*panel))?;
+        let panel = self.layers().panel().filter(|panel| is_settings(*panel))?;
         let (session, world) = (&self.session, self.simulation().world());
 
         // Random faults change the network too, and their changes are not settings.

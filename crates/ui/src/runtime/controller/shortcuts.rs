@@ -1,8 +1,9 @@
 //! Translates keyboard shortcuts into commands, depending on the current state.
 
 use super::Controller;
+use super::subject::Subject;
 use crate::features::narrator::Narration;
-use crate::model::command::{Command, LessonCommand, SearchCommand, ServerMenuCommand, Travel};
+use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::actions;
 use crate::model::selection::{Panel, Selection};
 use crate::model::server_actions::{self, ServerAction};
@@ -54,7 +55,7 @@ impl Controller {
             Shortcut::Why => Command::Why(Some(self.question())),
             Shortcut::Workspace => Command::ShowWorkspace(!self.screen.state.shows_workspace),
             Shortcut::Events => Command::Workspace(WorkspaceCommand::Open(Tab::Events)),
-            Shortcut::Back => self.back_command()?,
+            Shortcut::Back => self.escape_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
             Shortcut::NextSlide => self.page().slide?.next.clone()?.1,
             Shortcut::PreviousSlide => self.page().slide?.back.clone()?.1,
@@ -82,17 +83,20 @@ impl Controller {
         if let Narration::Bank(bank) = self.narration() { Some(bank.why.question) } else { None }
     }
 
-    /// Whether the headline is in view, and its "Why?" has not been answered.
+    /// Whether the short answer to the headline's "Why?" would be in view, and is not open yet.
     fn can_explain(&self) -> bool {
-        let state = &self.screen.state;
-        !state.is_explaining && state.selection.is_none() && self.sidebar_question().is_some()
+        let narration = self.narration();
+        let subject = self.subject_below_panels(&narration);
+        matches!(subject, Subject::Narration | Subject::Guide)
+            && matches!(narration, Narration::Bank(bank) if !bank.why.is_open)
+            && self.layers().selection().is_none()
     }
 
     /// Picks the question for the Why shortcut: about the selection, a stuck payment, or the
     /// sidebar's subject.
     fn question(&self) -> Question {
         let (world, trace) = (self.simulation().world(), self.simulation().trace());
-        match self.screen.state.selection {
+        match self.layers().selection() {
             Some(Selection::Server(server)) => Question::Server(server),
             Some(Selection::Request(id)) => Question::Request(id),
             Some(Selection::Block(server, height)) => Question::Block { server, height },
@@ -116,24 +120,5 @@ impl Controller {
         let down = || world.nodes().find(|(_, node)| node.server().is_none()).map(|(id, _)| id);
         let server = self.marked_server().or(leader_id(world, Needs::Role)).or_else(down)?;
         Some(self.keeping_server_menu(pick(&self.server_actions(server))?.command()))
-    }
-
-    /// Returns the command for Escape, which closes one thing at a time, the topmost first.
-    fn back_command(&self) -> Option<Command> {
-        let state = &self.screen.state;
-        Some(match () {
-            () if self.server_with_menu().is_some() => {
-                Command::ServerMenu(ServerMenuCommand::Close)
-            }
-            () if state.paying.is_some() => Command::Pay(None),
-            () if state.panel.is_some() => Command::Show(None),
-            () if self.screen.state.why.is_some() => Command::Why(None),
-            () if state.selection.is_some() || self.screen.shows_ending => Command::Select(None),
-            () if self.screen.state.is_explaining => Command::Explain(false),
-            () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
-            () if state.shows_workspace => Command::ShowWorkspace(false),
-            () if self.search_view().is_some() => Command::Search(SearchCommand::Close),
-            () => return None,
-        })
     }
 }

@@ -1,5 +1,6 @@
-//! Decides what the sidebar shows.
+//! Builds the sidebar's contents for its [`Subject`].
 
+use super::subject::Subject;
 use super::{Controller, PageModel};
 use crate::features::attacks::guide::GuidePage;
 use crate::features::attacks::{Ending, Extent};
@@ -12,9 +13,9 @@ use crate::features::inspector::Inspector;
 use crate::features::narrator::Narration;
 use crate::features::search;
 use crate::features::settings::SettingsView;
-use crate::features::sidebar::banner::Banner;
 use crate::features::tamper::TamperPanel;
 use crate::model::hand_in::HandInForm;
+use crate::model::layers::{Layer, Level};
 use crate::model::selection::{Panel, Selection};
 use crate::platform::address::Display;
 use std::rc::Rc;
@@ -62,18 +63,21 @@ pub(crate) enum OpenPanel {
 impl Controller {
     /// Sets a page's sidebar, and the decisions and as much of *Your attacks* as fit into it.
     pub(crate) fn fill_sidebar(&self, page: &mut PageModel) {
-        page.sidebar = self.sidebar(page);
+        let subject = self.subject(&page.narration);
+        page.sidebar = self.contents(subject, page).unwrap_or(Sidebar::Narration);
         if matches!((&page.sidebar, &*page.narration), (Sidebar::Narration, Narration::Bank(_))) {
             page.decisions = Some(Rc::new(self.decision_list()));
         }
         let extent = match (&page.sidebar, &*page.narration) {
             (Sidebar::Narration, Narration::Bank(_) | Narration::Alarm(_))
             | (Sidebar::Guide(_), _) => Some(Extent::CountOnly),
-            // The check has a Next of its own.
+            // The check of signatures has its own Next button, and a second one would be confusing.
             (Sidebar::Narration, Narration::SignatureCheck(_)) => None,
             _ if page.sandbox_line().is_some() => Some(Extent::CountOnly),
             (Sidebar::Inspector { .. }, _) => {
-                self.screen.has_attacked_selection.then_some(Extent::NewestRow)
+                let layer = self.layers().at(Level::Selection);
+                matches!(layer, Some(Layer::Inspector { is_attacked: true, .. }))
+                    .then_some(Extent::NewestRow)
             }
             _ => None,
         };
@@ -81,71 +85,33 @@ impl Controller {
         page.slide = (page.display == Display::Lecture).then(|| Rc::new(self.slide(page)));
     }
 
-    /// Returns the first contents that apply. The order of the checks is their precedence.
-    fn sidebar(&self, page: &PageModel) -> Sidebar {
-        let (state, narration) = (&self.screen.state, &*page.narration);
-        let question = self.whose_work().map(|question| Sidebar::WhoseWork(Rc::new(question)));
-        if let Some(panel) = self.panel_contents() {
-            return question.unwrap_or(Sidebar::Panel(panel));
-        }
-
-        if self.backup_question().is_some() {
-            return Sidebar::Narration;
-        }
-
-        if let Some(guide) = self.shown_guide() {
-            return Sidebar::Guide(Rc::new(guide));
-        }
-
-        // Next comes what the visitor has selected, unless the narration matters more.
-        match page.details.inspector.clone() {
-            Some(inspector) if !narration.outranks_inspector() => {
-                let is_request = matches!(state.selection, Some(Selection::Request(_)));
+    /// Returns `None` for the narration, and while a page's details are still those of another subject.
+    fn contents(&self, subject: Subject, page: &PageModel) -> Option<Sidebar> {
+        Some(match subject {
+            Subject::Panel(panel) => Sidebar::Panel(self.panel_contents(panel)?),
+            Subject::WhoseWork => Sidebar::WhoseWork(Rc::new(self.whose_work())),
+            Subject::Inspector => {
+                let (inspector, layers) = (page.details.inspector.clone()?, self.layers());
+                let is_request = matches!(layers.selection(), Some(Selection::Request(_)));
+                let has_tracker = is_request && !layers.has(Level::Why);
                 let balances = inspector
                     .server()
                     .and_then(|server| ServerBalances::of(self.simulation(), server));
-                return Sidebar::Inspector {
-                    inspector,
-                    balances,
-                    has_tracker: is_request && state.why.is_none(),
-                };
+                Sidebar::Inspector { inspector, has_tracker, balances }
             }
-            Some(inspector) if inspector.needs_sidebar() => return Sidebar::Message(inspector),
-            None if !matches!(narration, Narration::Alarm(_) | Narration::SignatureCheck(_))
-                && let Some(panel) = self.tamper_panel() =>
-            {
-                return Sidebar::Tamper(Rc::new(panel));
-            }
-            _ => {}
-        }
-
-        // Two branches, Compare and the search describe the run in their own words. They wait while
-        // the narration answers a file or a link.
-        let is_refused = self.session.run.sticky_banners.iter().any(Banner::is_refusal);
-        if is_refused
-            || self.loading_progress().is_some()
-            || matches!(narration, Narration::Receipt(_))
-        {
-            return Sidebar::Narration;
-        }
-        if let Some(comparison) = &page.comparison {
-            return Sidebar::Branches(comparison.clone());
-        }
-        if let Some(view) = page.compare.as_ref().filter(|view| !view.is_in_lesson) {
-            return Sidebar::Compare(view.clone());
-        }
-        if let Some(view) = self.search_view() {
-            return Sidebar::Search(view);
-        }
-        match (narration, self.ending()) {
-            (Narration::Bank(_), Some(ending)) => Sidebar::Ending(Rc::new(ending)),
-            (Narration::Lesson(_), _) => question.unwrap_or(Sidebar::Narration),
-            _ => Sidebar::Narration,
-        }
+            Subject::Message => Sidebar::Message(page.details.inspector.clone()?),
+            Subject::Tamper => Sidebar::Tamper(Rc::new(self.tamper_panel()?)),
+            Subject::Guide => Sidebar::Guide(Rc::new(self.guide_page()?)),
+            Subject::Branches => Sidebar::Branches(page.comparison.clone()?),
+            Subject::Compare => Sidebar::Compare(page.compare.clone()?),
+            Subject::Search => Sidebar::Search(self.search_view()?),
+            Subject::Ending => Sidebar::Ending(Rc::new(self.ending())),
+            Subject::Narration => return None,
+        })
     }
 
-    fn panel_contents(&self) -> Option<OpenPanel> {
-        Some(match self.screen.state.panel? {
+    fn panel_contents(&self, panel: Panel) -> Option<OpenPanel> {
+        Some(match panel {
             Panel::Banks => OpenPanel::Banks(Rc::new(self.bank_list())),
             Panel::Settings | Panel::Members | Panel::Network | Panel::Timing | Panel::Rules => {
                 OpenPanel::Settings(Rc::new(self.settings_view()?))
@@ -156,9 +122,9 @@ impl Controller {
             Panel::Help => OpenPanel::Help,
             Panel::About => OpenPanel::About,
             Panel::Glossary => OpenPanel::Glossary,
-            Panel::Menu if self.is_narrow() => OpenPanel::Menu,
-            // Elsewhere the menu lies over the page. Learn fills it.
-            Panel::Menu | Panel::Learn => return None,
+            Panel::Menu => OpenPanel::Menu,
+            // Learn fills the page.
+            Panel::Learn => return None,
         })
     }
 

@@ -70,7 +70,7 @@ impl Controller {
         // A press on the picture covers the slide, and either key first uncovers it.
         let inspected = page.details.inspector.as_deref();
         let is_covered =
-            inspected.is_some() || self.server_with_menu().is_some() || self.is_learning();
+            inspected.is_some() || self.server_with_menu().is_some() || self.layers().has_learn();
         if !is_covered {
             return slide;
         }

@@ -12,7 +12,7 @@ use raftbank_bank::base::Index;
 impl Controller {
     /// Whether Share's preview or a compared branch needs the strip's room.
     pub(super) fn is_strip_covered(&self) -> bool {
-        self.screen.state.panel == Some(Panel::Share) || self.branches().compared().is_some()
+        self.layers().panel() == Some(Panel::Share) || self.branches().compared().is_some()
     }
 
     /// Whether there is a strip, if the window has room for it. A lesson about logs or about Raft
@@ -20,7 +20,7 @@ impl Controller {
     pub(super) fn has_strip(&self) -> bool {
         let state = &self.screen.state;
         let is_needless = state.emphasis.is_about_raft || self.is_about_logs();
-        !self.is_strip_covered() && (!is_needless || state.tampering.is_some())
+        !self.is_strip_covered() && (!is_needless || state.layers.tampering().is_some())
     }
 
     pub(crate) fn strip(&self) -> Option<Strip> {
@@ -55,11 +55,12 @@ impl Controller {
             StripCommand::ShowLogs(are_shown) => self.choose_logs(are_shown),
             StripCommand::Show(position) => state.strip.position = position,
             StripCommand::ShowCopy(server) => {
-                let Some(edit) = &state.tampering else { return };
+                let Some(edit) = state.layers.tampering() else { return };
                 let (world, index) = (self.session.run.branches.shown().world(), edit.height());
                 // Before anything is changed, tampering moves to the other copy.
                 if edit.edited().is_none() && Tampering::begin(world, server, index).is_some() {
-                    return self.tamper(TamperCommand::Begin(server, index));
+                    let actor = edit.actor;
+                    return self.tamper(TamperCommand::Begin(server, index), actor);
                 }
                 state.strip.other_copy = Some(server).filter(|server| *server != edit.server);
             }

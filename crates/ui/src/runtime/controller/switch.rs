@@ -6,6 +6,7 @@ use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::rest::Rest;
 use crate::features::timeline::start_time;
+use crate::model::layers::Layer;
 use crate::model::selection::Selection;
 use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{LoadTicket, Session};
@@ -34,7 +35,9 @@ impl Controller {
         self.cancel_search();
         self.screen.reset_for_new_run();
         let arrival = std::mem::take(&mut self.session.run.arrival);
-        self.screen.state.selection = arrival.selected.map(Selection::Server);
+        if let Some(server) = arrival.selected {
+            self.layers_mut().insert(Layer::inspector(Selection::Server(server)));
+        }
         if let Some(notice) = arrival.notice {
             self.screen.notice = Some(notice.into());
         }
@@ -82,7 +85,7 @@ impl Controller {
 
     /// Cancels a load whose progress fills the sidebar, because the visitor has turned to something else.
     pub(super) fn abandon_loading(&mut self) {
-        if self.loading_progress().is_some() {
+        if self.shows_progress() {
             self.cancel_loading();
         }
     }
@@ -104,7 +107,7 @@ impl Controller {
             ..=MAX_CAPTION => caption.to_owned(),
             _ => caption.chars().take(MAX_CAPTION - 1).chain(['…']).collect(),
         });
-        let chosen = match self.screen.state.selection {
+        let chosen = match self.layers().selection() {
             Some(Selection::Server(server)) => Some(server),
             _ => None,
         };

@@ -8,11 +8,9 @@ use super::Controller;
 use crate::features::lesson::player::{LessonPlayer, PlaybackRequest};
 use crate::features::lesson::tour;
 use crate::model::render_schedule::BLOCKING_MS;
-use crate::model::selection::Selection;
 use crate::platform::address::Display;
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Action;
-use std::rc::Rc;
 
 /// The most virtual time that one press of *Next* skips on the way to a stop.
 const SKIP_MAX: Span = Span::secs(1);
@@ -54,7 +52,7 @@ impl Controller {
         }
     }
 
-    /// Clears what the tour's last step has left on screen, and sets the bank up for this one.
+    /// Sets the bank up for the tour's step.
     pub(super) fn enter_tour_step(&mut self) {
         let run = &mut self.session.run;
         let Some(player) = run.kind.lesson_mut().filter(|player| tour::is_tour(player)) else {
@@ -64,12 +62,6 @@ impl Controller {
         self.platform.record_progress(self.tip());
         // The step says how it was set up, so a screen reader needs none of those events.
         self.skip_announcements();
-        self.end_tampering();
-        let state = &mut self.screen.state;
-        state.selection = None;
-        state.paying = None;
-        state.why = None;
-        state.strip = state.strip.rewound();
     }
 
     /// Lets the visitor's tour go on in the branch that they view, so that Next keeps its payments.
@@ -109,11 +101,8 @@ impl Controller {
     /// Shows the forged copy of the chain, if a slide has just ended with one.
     pub(super) fn show_forgery(&mut self) {
         let world = self.simulation().world();
-        let Some(edit) = self.tour_player().and_then(|player| tour::forgery(player, world)) else {
-            return;
-        };
-        self.follow_edit_in_strip(edit.height());
-        self.screen.state.selection = Some(Selection::Block(edit.server, edit.height()));
-        self.screen.state.tampering = Some(Rc::new(edit));
+        if let Some(edit) = self.tour_player().and_then(|player| tour::forgery(player, world)) {
+            self.show_edit(edit);
+        }
     }
 }

@@ -9,7 +9,8 @@ use super::{Controller, Start};
 use crate::features::hand_in::store::{WorkbookStore, Workbooks};
 use crate::features::hand_in::whose::WhoseWork;
 use crate::model::command::Command;
-use crate::model::hand_in::{WorkbookCommand, WorkbookId};
+use crate::model::hand_in::{HandInForm, WorkbookCommand, WorkbookId};
+use crate::model::layers::Level;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::work::{PROGRESS_KEY, WorkStore};
@@ -80,7 +81,7 @@ impl Controller {
     /// Ends what lasts only as long as the hand-in panel, and restarts a lesson that shows another
     /// student's work.
     pub(super) fn follow_turn(&mut self) {
-        let panel = self.screen.state.panel;
+        let panel = self.layers().panel();
         if panel != Some(Panel::HandIn) {
             self.homework.offered_link = None;
             if self.homework.turn == Turn::Ending {
@@ -112,28 +113,31 @@ impl Controller {
         self.show_notice("first choose your work, or begin your own");
     }
 
-    /// Returns the question, if the open panel or the lesson waits for its answer.
-    pub(super) fn whose_work(&self) -> Option<WhoseWork> {
+    /// Whether the open panel, or else the lesson, waits for the answer to [`WhoseWork`].
+    pub(super) fn asks_whose_work(&self) -> bool {
+        match self.layers().panel() {
+            Some(Panel::HandIn) => {
+                self.homework.offered_link.is_some() || self.homework.turn == Turn::Undecided
+            }
+            panel => panel.is_none() && self.waits_for_student(),
+        }
+    }
+
+    pub(super) fn whose_work(&self) -> WhoseWork {
         let now = self.platform.unix_seconds();
-        let close = match self.screen.state.panel {
-            Some(Panel::HandIn) if let Some(link) = &self.homework.offered_link => {
-                return Some(WhoseWork::of_link(link, &self.possible_owners(link), now));
-            }
-            Some(Panel::HandIn) if self.homework.turn == Turn::Undecided => {
-                self.screen.state.hand_in.as_ref()?.close()
-            }
-            None if self.waits_for_student() => Command::Return,
-            _ => return None,
-        };
+        if let Some(link) = &self.homework.offered_link {
+            return WhoseWork::of_link(link, &self.possible_owners(link), now);
+        }
+        let form = self.screen.state.hand_in.as_deref().filter(|_| self.layers().has(Level::Panel));
         let workbooks: Vec<_> = self.workbooks().with_work().collect();
-        Some(WhoseWork::of_visit(&workbooks, now, close))
+        WhoseWork::of_visit(&workbooks, now, form.map_or(Command::Return, HandInForm::close))
     }
 
     pub(super) fn workbook_command(&mut self, command: WorkbookCommand) {
         match command {
             WorkbookCommand::Ask => {
                 self.end_turn();
-                if self.is_learning() {
+                if self.layers().has_learn() {
                     self.open_hand_in();
                     if let Some(form) = self.hand_in_form() {
                         form.is_only_asking = true;
@@ -142,7 +146,7 @@ impl Controller {
                 return;
             }
             // A second press must not begin a second workbook.
-            _ if self.whose_work().is_none() => return,
+            _ if !self.asks_whose_work() => return,
             WorkbookCommand::Continue(id) => self.begin_turn(id),
             WorkbookCommand::Begin(name) => {
                 self.begin_turn(WorkbookId::random(self.platform.random()));

@@ -1,8 +1,10 @@
 //! Brings the state that follows from the run up to date, so that building the page only reads.
 
 use super::Controller;
+use super::subject::Subject;
 use crate::features::narrator::Narration;
 use crate::model::explanation::Explanation;
+use crate::model::layers::Level;
 
 /// The state of the workspace views that were drawn before an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,38 +40,45 @@ impl Controller {
         }
         self.follow_comparison();
         self.follow_race();
-        let guide = self.shown_guide().map(|page| page.explanation);
-        let is_heard = guide.is_some() || self.has_chosen_decision();
-        let explanation = guide.or_else(|| self.shown_decision());
-        self.announce_news(explanation.as_ref().filter(|_| is_heard));
-        if self.follow_highlights(explanation.as_ref()) || has_other_views {
+        let narration = self.narration();
+        let subject = self.subject(&narration);
+        let explanation = self.explanation_in_view(subject, &narration);
+        let is_heard = subject == Subject::Guide || self.has_chosen_decision();
+        self.announce_news(explanation.as_ref().filter(|_| is_heard && !narration.is_lesson()));
+        if self.follow_highlights(explanation, &narration) || has_other_views {
             Views::Outdated
         } else {
             Views::Current
         }
     }
 
-    /// Highlights what a lesson, the guide or a decision is about. Returns whether that has changed.
-    fn follow_highlights(&mut self, explanation: Option<&Explanation>) -> bool {
-        let narration = self.lesson().map(|_| self.narration());
-        let step = narration.as_ref().and_then(Narration::step);
-        let pointer = step.and_then(|step| step.explanation.pointer.as_ref());
-        let pointed = match pointer {
-            Some(_)
-                if self.screen.state.tampering.is_some()
-                    || self.is_looking_elsewhere()
-                    || self.waits_for_student() =>
-            {
-                None
+    /// Returns the sentence of the guide, a decision or a lesson's step, if the sidebar has one.
+    fn explanation_in_view(&self, subject: Subject, narration: &Narration) -> Option<Explanation> {
+        // A card over the diagram has the reader's attention.
+        let has_card = self.layers().has(Level::Selection) || self.layers().has(Level::Why);
+        match (subject, narration) {
+            (Subject::Guide, _) => Some(self.guide_page()?.explanation),
+            (Subject::Narration, Narration::Bank(_)) if !self.is_playing() => {
+                Some(self.decision_list().current?.explanation)
             }
-            Some(pointer) => Some(pointer.target),
-            None => explanation.and_then(|said| Some(said.pointer.as_ref()?.target)),
-        };
+            (Subject::Narration, _) if !has_card => Some(narration.step()?.explanation.clone()),
+            _ => None,
+        }
+    }
+
+    /// Highlights what a lesson, the guide or a decision is about. Returns whether that has changed.
+    fn follow_highlights(
+        &mut self,
+        explanation: Option<Explanation>,
+        narration: &Narration,
+    ) -> bool {
+        let step = narration.step();
+        let pointed = explanation.and_then(|explanation| Some(explanation.pointer?.target));
         let has_other_target =
             std::mem::replace(&mut self.screen.state.pointed, pointed) != pointed;
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.told = self.session.run.attacks.told.clone();
-        emphasis.goal = narration.as_ref().and_then(|narration| narration.challenge()?.goal);
+        emphasis.goal = narration.challenge().and_then(|challenge| challenge.goal);
         emphasis.is_without_terms = step.is_some_and(|step| step.tour.hides_terms);
         // The diagram keeps its layout while an alarm or a notice replaces the lesson's text.
         emphasis.is_about_raft = self.session.run.kind.is_about_raft();

@@ -12,8 +12,10 @@ use crate::features::lesson::tour::is_tour;
 use crate::features::narrator::{Narration, NarrationInput};
 use crate::features::share::print::Printout;
 use crate::features::timeline::TimelineBar;
+use crate::model::layers::{Layer, Level};
 use crate::model::queries::labels;
 use crate::model::selection::{DiagramState, Selection};
+use crate::model::tamper::Tampering;
 use crate::platform::address::Display;
 use raftbank_bank::base::MessageId;
 use raftbank_bank::disk::Disk;
@@ -43,7 +45,7 @@ impl Controller {
             can_save: self.session.can_save(),
             earlier_breaches: &self.session.run.earlier_breaches,
             kept_copy: self.session.backup().map(|copy| copy.id.clone()),
-            is_explaining: self.screen.state.is_explaining,
+            layers: self.layers(),
         }
     }
 
@@ -62,11 +64,10 @@ impl Controller {
 
     pub(crate) fn inspector(&self) -> Option<Rc<Inspector>> {
         let state = &self.screen.state;
-        match (&state.why, state.selection) {
-            (None, None) => return None,
-            (None, _) if state.tampering.is_some() => return None,
-            (None, Some(Selection::Moment(time))) => {
-                return Some(Rc::new(Inspector::of_moment(&self.session.run.branches, time)));
+        match state.layers.at(Level::Why).or(state.layers.at(Level::Selection))? {
+            Layer::Tamper(_) => return None,
+            Layer::Inspector { selection: Selection::Moment(time), .. } => {
+                return Some(Rc::new(Inspector::of_moment(&self.session.run.branches, *time)));
             }
             _ => {}
         }
@@ -92,7 +93,7 @@ impl Controller {
     }
 
     pub(crate) fn learn(&self) -> Option<Learn> {
-        self.is_learning().then(|| Learn {
+        self.layers().has_learn().then(|| Learn {
             progress: self.homework.progress.clone(),
             problem: self.lessons.problem.clone(),
             run_text: self.lessons.run_text.clone(),
@@ -146,7 +147,7 @@ impl Controller {
         let challenge = lesson.filter(|_| self.is_in_script());
         let gestures = challenge.and_then(|lesson| Gestures::of(lesson, self.simulation().world()));
         PageContext {
-            tampering: self.screen.state.tampering.as_ref().map(|tampering| tampering.height()),
+            tampering: self.layers().tampering().map(Tampering::height),
             serial_numbers: lesson.map(serial_numbers).unwrap_or_default(),
             shows_prev_log: lesson.is_some_and(names_prev_log),
             shows_mining: lesson.is_some_and(names_mining),

@@ -6,6 +6,7 @@ use crate::features::lesson::player::LessonPlayer;
 use crate::features::workspace::spacetime::view_model::selection_of;
 use crate::features::workspace::{ViewModel, chain};
 use crate::model::command::Command;
+use crate::model::layers::Layer;
 use crate::model::selection::Selection;
 use crate::model::workspace::axis::{AxisCommand, Target, source};
 use crate::model::workspace::heights::BlocksPane;
@@ -77,7 +78,7 @@ impl Controller {
         // Do what a click on the block would: select it, or ask "Why?" about it.
         match found.map(|block| block.select()) {
             Some(Command::Select(selection)) => self.select(selection),
-            Some(Command::Why(question)) => self.screen.state.why = question,
+            Some(Command::Why(Some(question))) => self.layers_mut().open(Layer::Why(question)),
             _ => {}
         }
     }

@@ -55,7 +55,7 @@ impl Runtime {
         let ticket = self.update(|controller| {
             controller.cancel_loading();
             controller.show_tool(None);
-            controller.screen.state.panel.take_if(|panel| *panel == Panel::Learn);
+            controller.layers_mut().close_panel_if(|panel| panel == Panel::Learn);
             controller.switch(|session| session.open_bank(id))
         });
         self.end_of_switch(ticket.ok_or(SessionError::Cancelled)?).await

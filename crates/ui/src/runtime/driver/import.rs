@@ -10,6 +10,7 @@ use super::{Driver, Runtime, course};
 use crate::features::compare::OptionsError;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
+use crate::model::layers::Level;
 use crate::platform::{address, browser, compression, tools};
 use crate::runtime::controller::Start;
 use crate::runtime::session::SessionCommand;
@@ -160,10 +161,9 @@ impl Driver {
     }
 
     pub(super) fn import(&mut self, text: &str, runtime: &Runtime) {
-        self.controller.screen.narrator.receipt = None;
+        self.controller.layers_mut().close(Level::Receipt);
         match Kind::of(text) {
             _ if address::needs_grading(text) => {
-                self.controller.uncover_banners();
                 self.controller.report_not_opened(HOMEWORK_FILE.to_owned());
             }
             _ if is_payment_file(text) => self.controller.open_payments(text),
@@ -178,10 +178,7 @@ impl Driver {
             // shows the result.
             Kind::Excerpt | Kind::Disk => self.controller.check_receipt(text),
             Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
-            _ => {
-                self.controller.uncover_banners();
-                self.controller.report_not_opened(FOREIGN_FILE.to_owned());
-            }
+            _ => self.controller.report_not_opened(FOREIGN_FILE.to_owned()),
         }
     }
 }

@@ -123,8 +123,5 @@ impl Driver {
 }
 
 pub(super) fn report_open_error(runtime: &Runtime, why: String) {
-    runtime.update(|controller| {
-        controller.uncover_banners();
-        controller.report_not_opened(why);
-    });
+    runtime.update(|controller| controller.report_not_opened(why));
 }

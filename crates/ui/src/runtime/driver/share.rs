@@ -63,7 +63,7 @@ impl Driver {
     /// Keeps the sharing state in step with the panel, and rebuilds the link if the shown moment
     /// has changed. Returns whether the page needs a refresh.
     pub(super) fn sync_sharing(&mut self, runtime: &Runtime) -> bool {
-        if self.controller.screen.state.panel != Some(Panel::Share) {
+        if self.controller.layers().panel() != Some(Panel::Share) {
             return self.sharing.take().is_some();
         }
         if self.sharing.is_none() {

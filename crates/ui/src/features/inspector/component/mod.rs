@@ -150,7 +150,8 @@ pub(crate) fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html
 
 /// Renders the small card used during a lesson: the name and the facts, without an explanation.
 pub(crate) fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
-    if inspector.needs_sidebar() {
+    // A message does not fit into a card, and gets the sidebar.
+    if inspector.subject == Subject::Message {
         return Html::default();
     }
     html! {

@@ -47,10 +47,10 @@ impl Inspector {
         stored: ReadStorage,
         actions_of: &dyn Fn(ServerId) -> Vec<ServerAction>,
     ) -> Option<Self> {
-        if let Some(question) = &ui_state.why {
+        if let Some(question) = ui_state.layers.question() {
             return Some(answer::of(simulation, question).typeset());
         }
-        let selection = ui_state.selection?;
+        let selection = ui_state.layers.selection()?;
         let inspector = match selection {
             Selection::Server(id) => {
                 server::of(simulation, id, ui_state.blocks_to, stored, &actions_of(id))

@@ -6,6 +6,7 @@ use crate::features::diagram::{BlockState, ClusterDiagram, Tone};
 use crate::features::inspector::Inspector;
 use crate::features::logs::{LogRows, Options};
 use crate::features::workspace::chain::chain;
+use crate::model::layers::Layer;
 use crate::model::selection::{DiagramState, Emphasis, Selection, UiState};
 use crate::model::standing::{Claim, Headline};
 use crate::model::workspace::heights::BlocksPane;
@@ -21,7 +22,7 @@ use test_effort::effort;
 
 fn inspector(simulation: &Simulation, id: ServerId) -> String {
     let selection = Some(Selection::Server(id));
-    Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None)
+    Inspector::of(simulation, &UiState::with(selection.map(Layer::inspector)), &|_| None)
         .unwrap()
         .explanation
 }
@@ -69,7 +70,7 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
     assert!(why.headline.contains("may be dropped"), "{}", why.headline);
     let selection = Some(Selection::Block(s5, Index(2)));
     assert_eq!(
-        Inspector::of(simulation, &UiState { selection, ..UiState::default() }, &|_| None)
+        Inspector::of(simulation, &UiState::with(selection.map(Layer::inspector)), &|_| None)
             .unwrap()
             .explanation,
         "S5 may drop this block, because the leader has another block\u{a0}2."

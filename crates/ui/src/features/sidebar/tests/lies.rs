@@ -1,9 +1,10 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
-use super::super::{Alarm, Check, lie, receipt};
+use super::super::{lie, receipt};
 use crate::features::narrator::NarrationInput;
 use crate::features::narrator::{Narration, Narrator};
 use crate::features::run_kind::RunKind;
+use crate::model::sidebar::{Alarm, Check, Receipt};
 use crate::platform::address::Display;
 use crate::testing::play_to_end;
 use expect_test::{Expect, expect};
@@ -19,8 +20,8 @@ fn two_chains() -> Simulation {
     play_to_end(TWO_CHAINS)
 }
 
-fn check_receipt(report: &receipt::Receipt, expected: &Expect) {
-    let receipt::Receipt { title, headline, signed, explanation, .. } = report.clone();
+fn check_receipt(report: &Receipt, expected: &Expect) {
+    let Receipt { title, headline, signed, explanation, .. } = report.clone();
     let explanation = Some(explanation);
     check(&Alarm { title, headline, signed, explanation, ..Alarm::default() }, expected);
 }
@@ -175,7 +176,7 @@ fn narrate(simulation: &Simulation) -> Narration {
         can_save: true,
         earlier_breaches: &Default::default(),
         kept_copy: None,
-        is_explaining: false,
+        layers: &Default::default(),
     })
 }
 

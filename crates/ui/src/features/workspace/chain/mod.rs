@@ -81,7 +81,7 @@ pub(crate) fn chain(branches: &Branches, state: &UiState) -> Chain {
     let pane = state.workspace.chain;
     let logs = Logs::with_commits(branches.shown());
     let main = MainChain::agreed(&logs);
-    let selected = state.selection.and_then(Selection::block);
+    let selected = state.layers.selection().and_then(Selection::block);
 
     // Choose the visible indexes. A selected block is shown even if the chain ends before it.
     let (lowest, newest) = index_range(&main);
@@ -94,7 +94,7 @@ pub(crate) fn chain(branches: &Branches, state: &UiState) -> Chain {
 
     // A disk that is being edited gets a row, or else the disk of the selected block if that block
     // is not in the chain. The list of forks leaves that server out.
-    let edit = state.tampering.as_deref();
+    let edit = state.layers.tampering();
     let edited = edit.and_then(|edit| edited_row(&view, &logs, edit, &heights, selected));
     let edit = if edited.is_some() { edit } else { None };
     let (differs, excluded) = match (edit, selected) {

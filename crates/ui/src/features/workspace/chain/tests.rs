@@ -4,6 +4,7 @@ use super::{Chain, ChainBlock, chain, search};
 use crate::features::chain_strip::Strip;
 use crate::features::chain_strip::card::CardState;
 use crate::features::workspace::testing::{Bank, act, advance, from_history, with_diverged_leader};
+use crate::model::layers::Layer;
 use crate::model::selection::{DiagramState, Selection, UiState};
 use crate::model::tamper::Tampering;
 use crate::model::workspace::Search;
@@ -48,7 +49,7 @@ fn render(chain: &Chain) -> String {
 }
 
 fn selected(selection: Option<Selection>) -> UiState {
-    UiState { selection, ..UiState::default() }
+    UiState::with(selection.map(Layer::inspector))
 }
 
 #[test]
@@ -135,8 +136,7 @@ fn an_edited_disk_gets_its_own_row_and_balances() {
     let edit =
         Tampering::begin(bank.shown().world(), server, Index(4)).expect("the block has a payment");
     let edit = Tampering { amounts: vec!["70".to_owned()], ..edit };
-    let watch = selected(Some(Selection::Block(server, Index(4))));
-    let watch = UiState { tampering: Some(Rc::new(edit)), ..watch };
+    let watch = UiState::with([Layer::Tamper(Rc::new(edit))]);
     expect![[r#"
         The agreed chain: 2  term 1, 3  term 3, 4  term 3, 5  term 3
         On S3’s disk edited, not written yet: 2  term 1, 3  term 3, *4 wrong tampered, 5 loose parent does not match

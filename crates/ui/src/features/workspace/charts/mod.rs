@@ -225,7 +225,7 @@ pub(crate) fn charts(branches: &Branches, state: &UiState) -> Charts {
             })
         },
     ];
-    let selected = match state.selection {
+    let selected = match state.layers.selection() {
         Some(Selection::Moment(time)) => Some(time),
         _ => None,
     };

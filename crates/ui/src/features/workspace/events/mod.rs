@@ -72,7 +72,7 @@ pub(crate) struct Line {
 pub(crate) fn events(simulation: &Simulation, state: &UiState) -> Events {
     let (trace, query) = (simulation.trace(), &state.workspace.query);
     let wanted = SearchTerms::new(&query.text);
-    let selection = state.selection;
+    let selection = state.layers.selection();
 
     // A selected block is recognised in the events by its hash.
     let place = selection.and_then(Selection::block);

@@ -2,6 +2,7 @@
 
 use super::{Before, Events, PAGE_LINES, Query, events};
 use crate::features::workspace::testing::{Bank, act, advance, bank};
+use crate::model::layers::Layer;
 use crate::model::selection::{Selection, UiState};
 use crate::model::standing::{Needs, leader_id};
 use expect_test::expect;
@@ -24,9 +25,8 @@ fn eventful_run() -> Bank {
 
 /// Builds the view model for a search text and a selection.
 fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Events {
-    let mut watch = UiState::default();
+    let mut watch = UiState::with(selection.map(Layer::inspector));
     watch.workspace.query = Query { text: text.to_owned(), everything, pages: 1 };
-    watch.selection = selection;
     events(bank.shown(), &watch)
 }
 

@@ -114,7 +114,7 @@ pub(crate) fn history(branches: &Branches, state: &UiState) -> History {
         clients: clients.collect(),
         faults: Faults::of(branches, &axis.window),
         axis,
-        selected: state.selection,
+        selected: state.layers.selection(),
     }
 }
 

@@ -5,6 +5,7 @@ use super::*;
 use crate::features::workspace::axis::drawing::{Size, TimeView};
 use crate::features::workspace::axis::svg::svg;
 use crate::features::workspace::testing::{Bank, act, advance, bank};
+use crate::model::layers::Layer;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::axis::{Target, View, Window, source};
 use expect_test::expect;
@@ -83,7 +84,7 @@ fn clicking_a_message_selects_its_payload_and_highlights_related_messages() {
     assert!(matches!(selection, Selection::Request(_)));
     let block = first(Kind::Block).expect("the block was replicated");
     assert!(matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..))));
-    let watch = UiState { selection: Some(selection), ..UiState::default() };
+    let watch = UiState::with([Layer::inspector(selection)]);
     let selected = diagram(&bank, &watch);
     let selected = selected.messages.iter().filter(|message| message.is_selected);
     let kinds: Vec<(Kind, bool)> =

@@ -32,7 +32,7 @@ pub(crate) fn diagram(branches: &Branches, state: &UiState) -> Diagram {
     let simulation = source(branches);
     let axis = Axis::new(state.workspace.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
     let window = axis.window;
-    let selection = state.selection;
+    let selection = state.layers.selection();
 
     // Event ids are consecutive, so two of them tell how many events the window holds.
     let trace = simulation.trace();

@@ -103,8 +103,12 @@ fn other_banks_take_the_attacks_themselves_exhaustively() {
     for config in banks.into_iter().take(effort(1, 5)) {
         let mut tab = Tab::open(config.clone(), 7);
         tab.follow(PRESSES);
-        let note = tab.ending().and_then(|ending| ending.note);
-        assert!(note.is_some_and(|note| note.starts_with("The last three")), "{config:?}");
+        let Ending { headline, rows, note } = tab.ending().unwrap();
+        assert_eq!(headline, VERDICT, "{config:?}: {rows:#?}");
+        assert_eq!(note.unwrap(), "The last three did not touch your saved bank.", "{config:?}");
+        assert!(tab.controller.session.status().is_saved(), "{config:?}");
+        assert!(tab.controller.simulation().checkers().is_clean(), "{config:?}");
+        assert_eq!(running(tab.world()).count(), usize::from(config.servers), "{config:?}");
     }
 }
 

@@ -116,5 +116,5 @@ fn the_race_stays_open_while_it_is_shared() {
     controller.send(Command::Show(Some(Panel::Share)));
     let page = controller.page();
     assert!(matches!(page.tool, Some(Tool::Race(_))));
-    assert_eq!(page.state.panel, Some(Panel::Share));
+    assert_eq!(page.state.layers.panel(), Some(Panel::Share));
 }

@@ -198,7 +198,7 @@ fn the_evidence_is_one_press_away_and_leads_back() {
         assert!(!tab.view().sidebar.contains(words));
         tab.press(link);
         assert!(tab.view().sidebar.contains(words), "{link}");
-        if tab.controller.screen.state.tampering.is_none() {
+        if tab.controller.layers().tampering().is_none() {
             tab.press("Close");
             assert_eq!(guide(&tab), result);
         }

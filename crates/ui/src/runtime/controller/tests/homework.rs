@@ -121,7 +121,7 @@ impl Controller {
     /// Returns the lessons in the link.
     pub(super) fn handed_in(&mut self) -> Vec<LessonWork> {
         let form = self.open_panel();
-        assert_eq!(self.whose_work(), None);
+        assert!(!self.asks_whose_work());
         let is_named = form.has_name() || form.rows.is_empty();
         let json =
             if is_named { form } else { self.edit(HandInCommand::Name("Ada".to_owned())) }.json;

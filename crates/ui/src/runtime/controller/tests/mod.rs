@@ -11,6 +11,7 @@ mod guide;
 mod homework;
 mod interruption;
 mod kept;
+mod layers;
 mod lessons;
 mod logs;
 mod playback;

@@ -107,7 +107,7 @@ fn a_tab_keeps_the_moves_of_a_challenge_unless_they_may_be_another_students() {
         tab.controller.resume_turn(&stored(FILE, "raftbank-turn"));
         reopen(&mut tab);
         assert_eq!(tab.controller.workbook_store().name() == "Ben", is_ben);
-        assert_eq!(tab.controller.whose_work().is_none(), is_ben);
+        assert_eq!(tab.controller.asks_whose_work(), !is_ben);
         assert_eq!(has_moves(&tab), is_ben);
     }
 }

@@ -34,10 +34,11 @@ impl View {
         let page = controller.page();
         let surroundings = (
             controller.simulation().world().turn(),
-            page.playback.playing,
+            (page.playback.playing, page.playback.speed),
+            page.state.shows_workspace.then(|| page.state.workspace.open.shown()),
             &page.status,
             page.card().map(|card| &card.name),
-            page.state.tampering.is_some(),
+            page.state.layers.tampering().is_some(),
             page.details.logs.is_some(),
             page.compare.as_ref().map(|view| view.options),
             page.comparison.is_some(),

@@ -46,7 +46,7 @@ fn each_slide_of_the_tour_rests_on_its_result_in_one_run() {
     let mut earlier_actions = Vec::new();
     for slide in expected {
         assert_eq!(resting_slide(&mut controller), slide);
-        assert_eq!(controller.screen.state.tampering.is_some(), slide.starts_with("A forgery"));
+        assert_eq!(controller.layers().tampering().is_some(), slide.starts_with("A forgery"));
         let actions = controller.simulation().world().actions().to_vec();
         assert!(actions.starts_with(&earlier_actions), "{slide} is in another run");
         earlier_actions = actions;
@@ -107,7 +107,7 @@ fn no_other_key_takes_a_question_away() {
             (&slide, turn),
             "{key}"
         );
-        assert_eq!(controller.screen.state.selection, None, "{key}");
+        assert_eq!(controller.layers().selection(), None, "{key}");
     }
 }
 
@@ -253,6 +253,6 @@ fn a_panel_that_learn_offers_is_shown_on_the_page() {
         controller.send(Command::Learn);
         controller.send(Command::Show(Some(panel)));
         assert_eq!(controller.screen.display, Display::Page);
-        assert_eq!(controller.screen.state.panel, Some(panel));
+        assert_eq!(controller.layers().panel(), Some(panel));
     }
 }

@@ -30,7 +30,7 @@ fn the_workspace_closes_only_the_panels_that_would_cover_it() {
         controller.send(Command::Show(Some(panel)));
         controller.send(Command::ShowWorkspace(true));
         assert!(controller.screen.state.shows_workspace);
-        assert_eq!(controller.screen.state.panel.is_some(), stays, "{panel:?}");
+        assert_eq!(controller.layers().panel().is_some(), stays, "{panel:?}");
     }
 }
 
@@ -46,7 +46,7 @@ fn escape_closes_one_thing_at_a_time() {
         controller.send(Command::Shortcut(Shortcut::Back, None));
         let state = &controller.screen.state;
         assert_eq!(
-            [state.paying.is_some(), state.selection.is_some(), state.shows_workspace],
+            [state.paying.is_some(), state.layers.selection().is_some(), state.shows_workspace],
             expected
         );
     }
@@ -98,7 +98,7 @@ fn closing_the_menu_returns_to_learn() {
     controller.send(Command::Learn);
     controller.send(Command::Show(Some(Panel::Menu)));
     controller.send(Command::Show(None));
-    assert_eq!(controller.screen.state.panel, Some(Panel::Learn));
+    assert_eq!(controller.layers().panel(), Some(Panel::Learn));
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn presentation_mode_clears_the_selection_and_goes_into_the_address() {
     controller.send(select_server());
     controller.send(Command::Display(Display::Lecture));
     assert_eq!(controller.screen.display, Display::Lecture);
-    assert_eq!(controller.screen.state.selection, None);
+    assert_eq!(controller.layers().selection(), None);
     assert!(matches!(controller.effects.back(), Some(Effect::ShowDisplay)));
 }
 

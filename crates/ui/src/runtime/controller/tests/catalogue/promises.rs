@@ -6,6 +6,7 @@ use super::super::tab::Tab;
 use super::visits::{VISITS, make, visit};
 use crate::features::attacks::{Extent, Outcome, Row};
 use crate::features::narrator::Narration;
+use crate::model::command::Actor;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::model::queries::actions::remedy;
 use crate::model::standing::members;
@@ -157,7 +158,7 @@ fn a_copy_that_release_0_7_has_left_is_still_the_way_back() {
     let id_of = |name: &str| banks.iter().find(|entry| entry.name == name).unwrap().id.clone();
     tab.send(Command::Banks(BanksCommand::Open(id_of("Forged"))));
     for action in ["crash S1", "edit S1 block/2 \"x\"", "crash S2", "edit S2 block/2 \"x\""] {
-        tab.controller.act_for_script(parse_action(action).unwrap()).unwrap();
+        tab.controller.try_act(parse_action(action).unwrap(), Actor::Api).unwrap();
     }
     tab.wait(1);
     tab.reload();
@@ -203,7 +204,7 @@ fn in_a_partition_compare_sends_both_banks_payments_to_one_server() {
 #[test]
 fn only_a_lie_by_hand_adds_a_bank() {
     let mut tab = visit(3, "pay").play(0, &mut |_, _| {});
-    tab.controller.act_for_script(parse_action("lie S1 vote-for-all").unwrap()).unwrap();
+    tab.controller.try_act(parse_action("lie S1 vote-for-all").unwrap(), Actor::Api).unwrap();
     tab.wait(1);
     assert_eq!(names(&tab.controller.session).len(), 1);
     make(&mut tab, "lie S2 vote-for-all", &mut |_| {});

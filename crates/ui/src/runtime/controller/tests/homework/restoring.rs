@@ -44,7 +44,8 @@ fn work_that_may_be_the_same_students_is_merged_only_if_they_say_so() {
         let mut tab = shared.open(Display::Page);
         let before = shared.preferences.borrow().clone();
         tab.edit(restore);
-        assert!(tab.whose_work().unwrap().explanation.contains("2 lessons, under the name “Cleo”"));
+        assert!(tab.asks_whose_work());
+        assert!(tab.whose_work().explanation.contains("2 lessons, under the name “Cleo”"));
         assert_eq!(*shared.preferences.borrow(), before);
 
         tab.choose("Merge with");
@@ -61,7 +62,7 @@ fn a_link_that_is_kept_apart_gets_a_workbook_and_finds_it_again() {
     tab.edit(restore.clone());
     tab.choose("Restore only the link");
     assert_eq!(tab.edit(restore).name, "Cleo");
-    assert_eq!(tab.whose_work(), None, "the link holds all that is in that workbook");
+    assert!(!tab.asks_whose_work(), "the link holds all that is in that workbook");
     assert_eq!(stored(&shared), [("Cleo".to_owned(), vec![0, 0]), (String::new(), vec![1, 1])]);
 }
 

@@ -4,8 +4,10 @@ use super::super::sight::View;
 use super::super::tab::Tab;
 use crate::features::invariants;
 use crate::features::run_kind::RunKind;
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};
 use crate::model::hand_in::HandInCommand;
+use crate::model::selection::Panel;
 use crate::model::standing::Loss;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
@@ -87,9 +89,12 @@ pub(super) fn response(tab: &Tab, command: &Command, before: &View, after: &View
     {
         return Err("the guide keeps the headline after an action by hand".to_owned());
     }
-    // A lesson and Compare report on a payment in their own way.
+    // A lesson, Compare and two branches report on a payment in their own way, and the list of keys
+    // stays while they are tried.
     let run = &tab.controller.session.run;
-    let is_free = !matches!(run.kind, RunKind::Lesson(_) | RunKind::Compare(..));
+    let is_free = !matches!(run.kind, RunKind::Lesson(_) | RunKind::Compare(..))
+        && run.branches.compared().is_none()
+        && tab.controller.layers().panel() != Some(Panel::Keys);
     if is_free && matches!(command, Command::Act(Action::Submit { .. })) && !after.has_tracker {
         return Err("a new payment has no tracker".to_owned());
     }
@@ -99,14 +104,16 @@ pub(super) fn response(tab: &Tab, command: &Command, before: &View, after: &View
 /// Words that claim something about the whole run, and the test of that claim.
 type Claim = (&'static str, fn(&Tab) -> bool);
 
-const CLAIMS: [Claim; 6] = [
+const CLAIMS: [Claim; 5] = [
     ("rule off", |tab| !tab.world().config().rules.all_on()),
     ("forgets which requests", |tab| !tab.world().config().rules.is_on(Rule::ExactlyOnce)),
-    ("has_lost: false", |tab| Loss::all(tab.controller.simulation()).is_empty()),
     ("An unsaved", |tab| !tab.controller.session.status().is_saved()),
     ("back at your own bank", |tab| tab.controller.session.run.kind.is_own()),
-    // This visitor opens nobody else's run, except for a lesson's or a link's.
-    ("Somebody ", |tab| tab.has_opened_lesson),
+    // This visitor opens nobody else's run, except for a lesson's, a link's or Compare's example.
+    ("Somebody ", |tab| {
+        let example = Origin::Compare { from_lesson: None };
+        tab.has_opened_lesson || tab.controller.session.run.kind.is_from(example)
+    }),
 ];
 
 pub(super) fn sentences(tab: &Tab, view: &View) -> Checked {
@@ -125,6 +132,10 @@ pub(super) fn sentences(tab: &Tab, view: &View) -> Checked {
             "{:?} is ringed, and the sentence has {pointer:?}",
             page.state.pointed
         ));
+    }
+    let denies_loss = page.attacks.as_ref().is_some_and(|panel| !panel.score.has_lost);
+    if denies_loss && !Loss::all(tab.controller.simulation()).is_empty() {
+        return Err("the score does not have the money that is lost".to_owned());
     }
     match CLAIMS.iter().find(|(words, is_true)| view.sidebar.contains(words) && !is_true(tab)) {
         Some((words, _)) => Err(format!("the sidebar says “{words}”, which is false")),

@@ -10,6 +10,7 @@ use crate::model::command::{
     BanksCommand, Command, CompareCommand, LessonCommand, SearchCommand, SettingsCommand, Travel,
 };
 use crate::model::hand_in::HandInCommand;
+use crate::model::layers::Level;
 use crate::model::queries::actions::remedy;
 use crate::model::selection::Panel;
 use crate::model::shortcuts::Stride;
@@ -86,6 +87,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("cancelling a file of payments", PAID, &[Slowly(&DROP_PAYMENTS), Press("Cancel"), PAY, Settle]),
     flow("a slow lesson", PAID, &[Slowly(&QUESTION), Wait(2), Press("Answer 1")]),
     flow("cancelling a lesson", PAID, &[Slowly(&QUESTION), Press("Cancel"), PAY, Settle]),
+    flow("asking below the list of keys", PAID, &[Press("Crash the leader"), Key("?"), Key("y"), Key("y"), Key("Escape"), Key("Escape")]),
     flow("a receipt", PAID, &[RECEIPT, Press("Close")]),
 ];
 
@@ -118,6 +120,27 @@ pub(super) const INTERRUPTIONS: &[Move] = &[
     GoBack,
     OpenLink,
     DROP_PAYMENTS,
+    Key("k"),
+    Key("."),
+    Key(","),
+    Key("]"),
+    Key("["),
+    Key("n"),
+    Key("b"),
+    Key("0"),
+    Key("+"),
+    Key("-"),
+    Key("p"),
+    Key("c"),
+    Key("x"),
+    Key("h"),
+    Key("i"),
+    Key("1"),
+    Key("y"),
+    Key("w"),
+    Key("l"),
+    Key("?"),
+    Key("Escape"),
 ];
 
 const NEXT: Move = Press("Next");
@@ -138,12 +161,12 @@ const COMPARE: Move = Do("open Compare", |tab| {
 });
 
 const BANKS: Move = Do("open Your banks", |tab| {
-    (tab.controller.screen.state.panel != Some(Panel::Banks))
+    (tab.controller.layers().panel() != Some(Panel::Banks))
         .then_some(Command::Show(Some(Panel::Banks)))
 });
 
 const RECEIPT: Move = Do("drop a receipt", |tab| {
-    tab.controller.screen.narrator.receipt.is_none().then(|| Command::Import("{}".to_owned()))
+    (!tab.controller.layers().has(Level::Receipt)).then(|| Command::Import("{}".to_owned()))
 });
 
 const DROP_PAYMENTS: Move = Do("drop payments", |tab| {

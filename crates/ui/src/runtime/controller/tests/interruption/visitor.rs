@@ -5,8 +5,10 @@ use super::checks::{self, Memory};
 use super::moves::Moves;
 use super::tables::Flow;
 use crate::features::attacks::{Kind, SEQUENCE};
-use crate::model::command::Command;
+use crate::model::command::{Command, Travel};
 use crate::model::render_schedule::BLOCKING_MS;
+use crate::model::shortcuts::{self, Focus, Press};
+use crate::platform::address::Display;
 use std::fmt;
 
 /// One thing that a visitor does.
@@ -16,6 +18,8 @@ pub(super) enum Move {
     Press(&'static str),
     /// Uses a control elsewhere on the page. The function returns `None` if it is not there.
     Do(&'static str, fn(&Tab) -> Option<Command>),
+    /// Presses a key of the list of shortcuts.
+    Key(&'static str),
     /// Makes a move on so slow a computer that its loading lasts until the next frame.
     Slowly(&'static Move),
     /// Repeats the last press at once, as on a page that has not been drawn since.
@@ -40,6 +44,7 @@ impl fmt::Display for Move {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Press(label) => write!(f, "press “{label}”"),
+            Self::Key(key) => write!(f, "the key “{key}”"),
             Self::Do(name, _) => f.write_str(name),
             Self::Slowly(step) => write!(f, "{step}, slowly"),
             Self::UpTo(_) => f.write_str("follow Next"),
@@ -126,6 +131,13 @@ impl Visitor {
                 self.press(command);
             }
             Move::Do(_, command) => self.press(command(&self.tab)?),
+            Move::Key(key) => {
+                let press = Press { key, ctrl: false, alt: false, meta: false, held: false };
+                let is_projector = self.tab.controller.screen.display == Display::Lecture;
+                let (shortcut, server) = shortcuts::find(press, Focus::Nothing, is_projector)?;
+                let command = self.tab.controller.command_for(shortcut, server)?;
+                (!self.is_there_already(&command)).then(|| self.press(command))?
+            }
             Move::Slowly(step) => {
                 self.tab.browser.tick_ms.set(BLOCKING_MS);
                 let made = self.try_move(*step);
@@ -152,6 +164,24 @@ impl Visitor {
             Move::NewVersion => self.tab.send(Command::OfferNewVersion),
         }
         Some(())
+    }
+
+    /// Whether a key leads to what is in view already, such as to the end of the run from its end.
+    fn is_there_already(&self, command: &Command) -> bool {
+        let controller = &self.tab.controller;
+        let (viewed, layers) = (controller.branches().viewed(), controller.layers());
+        match command {
+            Command::Travel(Travel::Now | Travel::NextMark) => !viewed.looks_back(),
+            Command::Travel(Travel::PreviousMark) => {
+                viewed.history().marks().before(self.tab.world().turn()).is_none()
+            }
+            Command::Travel(Travel::StepBack(_)) => controller.simulation().event_turn() == 0,
+            Command::Show(panel) => layers.panel() == *panel,
+            Command::Why(question) => {
+                layers.panel().is_none() && layers.question() == question.as_ref()
+            }
+            _ => false,
+        }
     }
 
     fn press(&mut self, command: Command) {

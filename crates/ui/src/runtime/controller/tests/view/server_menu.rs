@@ -2,6 +2,7 @@
 
 use super::super::browser::{act, open};
 use crate::features::diagram::ClusterDiagram;
+use crate::model::command::Actor;
 use crate::model::command::{Command, ServerMenuCommand};
 use crate::model::selection::{Panel, Selection};
 use crate::model::shortcuts::Shortcut;
@@ -60,7 +61,7 @@ fn each_move_is_one_action_and_the_last_one_heals() {
     choose(controller, "S2", "Join S1 and S3");
     choose(controller, "S4", "Join S1, S2 and S3");
     assert_eq!(choose(controller, "S5", "Join S1, S2, S3 and S4"), ["heal"]);
-    assert_eq!(controller.screen.state.selection, None, "the result stays in view");
+    assert_eq!(controller.layers().selection(), None, "the result stays in view");
 }
 
 #[test]
@@ -76,7 +77,7 @@ fn joining_leaves_the_cut_links_of_other_servers() {
 fn an_entry_that_ceases_to_apply_keeps_its_place() {
     let controller = &mut five_servers();
     press(controller, "S2");
-    controller.act_for_script(Action::Crash { server: id("S2") }).unwrap();
+    controller.try_act(Action::Crash { server: id("S2") }, Actor::Api).unwrap();
     assert_eq!(labels(controller), ["Crash S2", "Cut off", "Time out now", "Inspect"]);
     let entries = controller.shown_server_menu().unwrap().entries;
     let enabled: Vec<bool> = entries.iter().map(|entry| entry.is_enabled).collect();
@@ -92,7 +93,7 @@ fn an_open_inspector_follows_and_escape_closes_the_menu_first() {
     assert_eq!(controller.server_with_menu(), Some(id("S2")));
     controller.send(Command::Shortcut(Shortcut::Back, None));
     assert_eq!(controller.server_with_menu(), None);
-    assert_eq!(controller.screen.state.selection, Some(Selection::Server(id("S2"))));
+    assert_eq!(controller.layers().selection(), Some(Selection::Server(id("S2"))));
 }
 
 #[test]
@@ -131,7 +132,7 @@ fn a_challenge_offers_what_it_allows_or_else_the_inspector() {
         controller.open_lesson(lesson.name, 0);
         press(controller, "S1");
         if controller.server_with_menu().is_none() {
-            assert_eq!(controller.screen.state.selection, Some(Selection::Server(id("S1"))));
+            assert_eq!(controller.layers().selection(), Some(Selection::Server(id("S1"))));
             without_menu += 1;
         }
         for entry in controller.server_menu(id("S1")).entries {
@@ -178,7 +179,7 @@ fn the_menu_the_inspector_the_palette_and_the_keys_do_the_same() {
         assert_eq!(controller.command_for(shortcut, None).as_ref(), Some(&command));
 
         controller.send(command);
-        assert_eq!(controller.screen.state.selection, selection, "the inspector stays");
+        assert_eq!(controller.layers().selection(), selection, "the inspector stays");
     }
 }
 
@@ -191,5 +192,5 @@ fn an_entry_closes_a_panel_but_a_new_version_does_not_close_the_menu() {
     controller.send(Command::OfferNewVersion);
     assert_eq!(controller.server_with_menu(), Some(id("S2")));
     choose(controller, "S2", "Resume S2");
-    assert_eq!(controller.screen.state.panel, None);
+    assert_eq!(controller.layers().panel(), None);
 }
