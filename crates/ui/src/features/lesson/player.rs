@@ -8,9 +8,8 @@
 //! runtime carries out.
 //!
 //! A lesson has one or more *runs*, each a simulation with scripted actions, and its steps are
-//! counted across them. It may end in a challenge, in which the visitor takes over. Two lessons are
-//! special. In the tour the visitor makes each step's moves, unless it is shown as slides on a
-//! projector. In [`LOSE_MONEY`] each step is a round of one challenge.
+//! counted across them. It may end in a challenge, in which the visitor takes over. Its [`Mode`] says how
+//! the steps are played.
 
 mod transitions;
 
@@ -81,6 +80,31 @@ impl Source {
     }
 }
 
+/// The way in which a lesson's steps are played.
+#[derive(Clone, Debug)]
+pub(super) enum Mode {
+    /// Each step is read, and then plays its script.
+    Steps,
+    /// Each step is a round of one challenge, as in [`LOSE_MONEY`].
+    Rounds(RoundProgress),
+    /// The tour, in which the visitor makes each step's moves.
+    Tour(TourProgress),
+    /// The tour on a projector, where each step plays at once and waits at its end. `kept_bank` is
+    /// the one that the visitor has changed, and goes on with afterwards.
+    Slides { kept_bank: Option<Rc<Run>> },
+    /// A solution from a link is shown, with its grade.
+    Review(Rc<(Submission, Grade)>),
+}
+
+impl Mode {
+    /// Returns the mode in which a lesson begins. The tour gets its own once its bank is loaded.
+    fn first(entry: Option<&Entry>, prepared: &PreparedLesson) -> Self {
+        let has_rounds =
+            entry.is_some_and(|entry| entry.name == LOSE_MONEY) && prepared.challenge().is_some();
+        if has_rounds { Self::Rounds(RoundProgress::default()) } else { Self::Steps }
+    }
+}
+
 /// An open lesson and the visitor's position in it.
 #[derive(Clone, Debug)]
 pub(crate) struct LessonPlayer {
@@ -89,8 +113,9 @@ pub(crate) struct LessonPlayer {
     pub(crate) text: Rc<str>,
     /// The digest that all wordings of that text share.
     pub(crate) outline: Option<Hash>,
-    /// A shared solution and its grade, while it is under review.
-    review: Option<Rc<(Submission, Grade)>>,
+    /// The course's lesson with the same title and summary, unless this one is [`Source::Altered`].
+    entry: Option<&'static Entry>,
+    pub(super) mode: Mode,
     /// The name and the first answers in the link that opened the lesson.
     pub handed_in: Option<HandIn>,
     prepared: Rc<PreparedLesson>,
@@ -100,14 +125,6 @@ pub(crate) struct LessonPlayer {
     /// The answer that the visitor chose at each step.
     chosen: Vec<Option<usize>>,
     progress: ChallengeProgress,
-    /// The progress in the current round, if the steps are the rounds of [`LOSE_MONEY`].
-    round: Option<RoundProgress>,
-    /// The progress in the current step, if this is the tour and the visitor makes its moves.
-    pub(super) tour: Option<TourProgress>,
-    /// Whether this is the tour on a projector, where each step plays at once and waits at its end.
-    pub(super) is_slide_show: bool,
-    /// The visitor's bank in the tour, while it is not shown.
-    pub(super) kept_bank: Option<Rc<Run>>,
     /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
@@ -115,26 +132,23 @@ pub(crate) struct LessonPlayer {
 impl LessonPlayer {
     /// Opens a lesson at a step.
     pub(crate) fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
-        let player = Self {
+        let is_same =
+            |entry: &&Entry| entry.title == prepared.title() && entry.summary == prepared.claim();
+        let entry = LIBRARY.iter().find(is_same).filter(|_| !matches!(source, Source::Altered(..)));
+        Self {
             source,
             text: "".into(),
             outline: None,
-            review: None,
+            entry,
+            mode: Mode::first(entry, &prepared),
             handed_in: None,
             step_index: step_index.min(prepared.step_count()),
             phase: Phase::Reading,
             chosen: vec![None; prepared.step_count()],
             progress: ChallengeProgress::default(),
-            round: None,
-            tour: None,
-            is_slide_show: false,
-            kept_bank: None,
             is_away: false,
             prepared,
-        };
-        let has_rounds = player.lesson().is_some_and(|lesson| lesson.name == LOSE_MONEY)
-            && player.prepared.challenge().is_some();
-        Self { round: has_rounds.then(RoundProgress::default), ..player }
+        }
     }
 
     /// Decides who makes the moves of the tour, whose bank has just been loaded: the visitor, or its
@@ -143,29 +157,35 @@ impl LessonPlayer {
         if !tour::is_tour(self) {
             return;
         }
-        self.is_slide_show = !is_visitors;
-        self.tour = is_visitors.then(|| match self.kept_bank.take() {
-            // The visitor's own bank was kept, and the tour goes on in it.
-            Some(_) => TourProgress::default(),
-            None => TourProgress::in_new_bank(self.step_index),
-        });
-        let plays = self.is_slide_show && self.step().is_some();
+        let kept_bank =
+            if let Mode::Slides { kept_bank } = &self.mode { kept_bank.clone() } else { None };
+        self.mode = match kept_bank {
+            _ if !is_visitors => Mode::Slides { kept_bank },
+            Some(_) => Mode::Tour(TourProgress::default()),
+            None => Mode::Tour(TourProgress::in_new_bank(self.step_index)),
+        };
+        let plays = !is_visitors && self.step().is_some();
         self.phase = if plays { Phase::Watching } else { Phase::Reading };
     }
 
     /// Returns the progress in a step of the tour whose moves the visitor makes.
     pub(super) fn tour(&self) -> Option<&TourProgress> {
-        self.tour.as_ref().filter(|_| self.step().is_some())
+        let Mode::Tour(progress) = &self.mode else { return None };
+        self.step().and(Some(progress))
+    }
+
+    pub(super) fn is_slide_show(&self) -> bool {
+        matches!(self.mode, Mode::Slides { .. })
     }
 
     /// Whether time passes as soon as this step or round opens, and the visitor acts freely.
     pub(crate) fn is_hands_on(&self) -> bool {
-        self.has_rounds() || self.tour.is_some()
+        self.has_rounds() || matches!(self.mode, Mode::Tour(_))
     }
 
     /// Checks the task of the tour's step. `has_forged` says whether a block is being tampered with.
     pub(crate) fn observe_tour(&mut self, simulation: &Simulation, has_forged: bool) {
-        if let Some(progress) = &mut self.tour {
+        if let Mode::Tour(progress) = &mut self.mode {
             progress.observe(self.step_index, simulation, has_forged);
         }
     }
@@ -175,7 +195,7 @@ impl LessonPlayer {
         self.step_index = self.prepared.step_count();
         self.phase = Phase::Explained;
         self.progress.shows_solution = true;
-        Self { review: Some(Rc::new((submission, grade))), ..self }
+        Self { mode: Mode::Review(Rc::new((submission, grade))), ..self }
     }
 
     pub(crate) fn source(&self) -> &Source {
@@ -184,18 +204,20 @@ impl LessonPlayer {
 
     /// Whether the page shows the work that a link holds.
     pub(crate) fn is_reviewing(&self) -> bool {
-        self.review.is_some() || self.handed_in.is_some()
+        self.grade().is_some() || self.handed_in.is_some()
     }
 
     /// Returns the grade of the solution under review.
     pub(crate) fn grade(&self) -> Option<&Grade> {
-        self.review.as_deref().map(|(_, grade)| grade)
+        if let Mode::Review(review) = &self.mode { Some(&review.1) } else { None }
     }
 
     /// Returns the solution under review, or the visitor's own once the challenge is won.
     pub(crate) fn submission(&self) -> Option<Submission> {
-        let own = || self.progress.is_won().then(|| self.submit(&self.progress.actions));
-        self.review.as_deref().map(|(submission, _)| submission.clone()).or_else(own)
+        match &self.mode {
+            Mode::Review(review) => Some(review.0.clone()),
+            _ => self.progress.is_won().then(|| self.submit(&self.progress.actions)),
+        }
     }
 
     /// Returns the visitor's own solution, if a grader will accept it. `world` is the end of the
@@ -238,9 +260,9 @@ impl LessonPlayer {
         self.round().map(|(round, _)| round.from).or_else(challenge)
     }
 
-    /// Returns the current round and the progress in it, unless a solution is under review.
+    /// Returns the current round and the progress in it.
     pub(super) fn round(&self) -> Option<(Round<'_>, &RoundProgress)> {
-        let progress = self.round.as_ref().filter(|_| self.review.is_none())?;
+        let Mode::Rounds(progress) = &self.mode else { return None };
         Some((Round::all(&self.prepared).nth(self.step_index)?, progress))
     }
 
@@ -270,7 +292,11 @@ impl LessonPlayer {
     }
 
     fn lesson_step(&self) -> Option<LessonStep<'_>> {
-        if self.round.is_some() { None } else { self.prepared.steps().nth(self.step_index) }
+        if let Mode::Rounds(_) = self.mode {
+            None
+        } else {
+            self.prepared.steps().nth(self.step_index)
+        }
     }
 
     /// Returns the view that this step shows.
@@ -292,9 +318,7 @@ impl LessonPlayer {
 
     /// Returns the matching entry of the built-in course, if there is one.
     pub(crate) fn lesson(&self) -> Option<&'static Entry> {
-        let (title, claim) = (self.prepared.title(), self.prepared.claim());
-        let found = LIBRARY.iter().find(|entry| entry.title == title && entry.summary == claim);
-        if matches!(self.source, Source::Altered(..)) { None } else { found }
+        self.entry
     }
 
     /// Returns the step index, from 0. The summary and the challenge come after the last step.

@@ -13,6 +13,7 @@ use crate::model::holds::{Holds, Owner};
 use crate::model::selection::Panel;
 use crate::model::standing::Awaited;
 use crate::platform::address::Display;
+use crate::runtime::session::ScriptState;
 
 /// The reasons for which a run that is not paused stands still.
 #[derive(Debug, Default)]
@@ -41,7 +42,9 @@ impl Controller {
 
     /// Forgets where playback was heading, and when it drew last.
     pub(super) fn reset_playback(&mut self) {
-        self.session.run.script.fast_forward_to = None;
+        if self.session.run.script.is_skipping() {
+            self.session.run.script.state = ScriptState::Running;
+        }
         self.session.run.pause_after_turn = None;
         self.clock.last_frame = None;
     }
@@ -50,7 +53,7 @@ impl Controller {
     /// It could not resume without passing that moment.
     pub(super) fn pause_bounded_playback(&mut self) {
         let run = &self.session.run;
-        let has_end_time = run.pauses_at.is_some() || run.script.fast_forward_to.is_some();
+        let has_end_time = run.pauses_at.is_some() || run.script.is_skipping();
         if has_end_time || run.pause_after_turn.is_some() {
             self.play(false);
         }
@@ -133,8 +136,7 @@ impl Controller {
         // The note says that something waits for Play. That is not so in the past, or where a
         // lesson's Next or the JavaScript API moves time.
         let (run, world) = (&self.session.run, self.simulation().world());
-        let is_lessons_turn =
-            self.is_in_script() && (run.script.is_waiting || run.script.fast_forward_to.is_some());
+        let is_lessons_turn = self.is_in_script() && run.script.state != ScriptState::Running;
         if self.is_in_past() || is_lessons_turn || self.is_scripts_turn() {
             return None;
         }

@@ -26,7 +26,7 @@ impl Controller {
     /// Whether anything moves, loads or waits to be drawn.
     pub(crate) fn needs_frame(&self) -> bool {
         let (run, screen) = (&self.session.run, &self.screen);
-        let time_passes = self.is_advancing() || run.script.fast_forward_to.is_some();
+        let time_passes = self.is_advancing() || run.script.is_skipping();
         // A forgery is a tampered chain that is being mined again.
         let is_at_work =
             run.seeking.is_some() || run.forgery.is_some() || self.lessons.loading.is_some();
@@ -47,7 +47,7 @@ impl Controller {
         let real_ms = at - self.clock.last_frame.replace(at).unwrap_or(at);
         let counted_ms = real_ms.clamp(0.0, FRAME_MS_MAX);
         let was_advancing = self.is_advancing();
-        let was_rushing = self.session.run.script.fast_forward_to.is_some();
+        let was_rushing = self.session.run.script.is_skipping();
 
         if !has_drawn {
             self.continue_loading(BLOCKING_MS);
@@ -57,7 +57,7 @@ impl Controller {
         let mut is_at_top_speed = false;
         if self.session.run.seeking.is_some() {
             self.continue_seek(WORK_MS);
-        } else if self.session.run.script.fast_forward_to.is_some() {
+        } else if self.session.run.script.is_skipping() {
             self.fast_forward(WORK_MS);
         } else if was_advancing && !self.session.is_switching() {
             is_at_top_speed = self.play_frame(counted_ms, real_ms, fast_work_ms)
@@ -71,7 +71,7 @@ impl Controller {
 
         // If the clock has just stopped, or a skip to the end of a lesson's step has ended, no
         // later frame would show that.
-        let has_rushed = was_rushing && self.session.run.script.fast_forward_to.is_none();
+        let has_rushed = was_rushing && !self.session.run.script.is_skipping();
         if (was_advancing || has_rushed) && !self.is_advancing() {
             self.screen.schedule.request_full_refresh();
         }

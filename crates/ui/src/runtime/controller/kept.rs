@@ -9,8 +9,8 @@ use crate::features::run_kind::RunKind;
 use crate::model::command::RunId;
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::platform::address::Display;
-use crate::runtime::session::SessionError;
 use crate::runtime::session::kept::{KeptRun, Repetition, Subject};
+use crate::runtime::session::{ScriptState, SessionError};
 use raftbank_scenario::{TextOrigin, library};
 use raftbank_sim::sim::Run;
 
@@ -99,7 +99,8 @@ impl Controller {
         self.return_to_lesson();
         self.start_lesson(from, false);
         if is_under_way {
-            self.session.run.script.is_waiting = !was_playing;
+            self.session.run.script.state =
+                if was_playing { ScriptState::Running } else { ScriptState::Waiting };
             self.play(was_playing);
         } else if has_left_script && self.tour_player().is_none() {
             self.abandon_script();

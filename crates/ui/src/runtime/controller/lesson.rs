@@ -18,7 +18,7 @@ use crate::model::command::{LessonCommand, RunId};
 use crate::model::layers::Level;
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::platform::address::Display;
-use crate::runtime::session::Script;
+use crate::runtime::session::{Script, ScriptState};
 use raftbank_scenario::Moment;
 use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::History;
@@ -150,15 +150,13 @@ impl Controller {
         match request {
             PlaybackRequest::Stay => {}
             PlaybackRequest::Play => {
-                self.session.run.script.is_waiting = false;
+                self.session.run.script.resume();
                 // Automatic speed starts afresh with each step.
                 self.session.run.pacer = Pacer::default();
                 self.play(true);
             }
             PlaybackRequest::Rush => {
-                self.session.run.script.is_waiting = false;
-                let stop = self.lesson().and_then(LessonPlayer::stop);
-                self.session.run.script.fast_forward_to = stop.map(|stop| stop.at);
+                self.skip_to_stop();
                 self.fast_forward(BLOCKING_MS);
             }
             PlaybackRequest::From(moment) => {
@@ -169,16 +167,29 @@ impl Controller {
         }
     }
 
+    fn skip_to_stop(&mut self) {
+        let stop = self.lesson().and_then(LessonPlayer::stop);
+        self.session.run.script.state = stop.map_or_default(|stop| ScriptState::Skipping(stop.at));
+    }
+
+    fn wait_for_reader(&mut self) {
+        self.session.run.script.state = ScriptState::Waiting;
+        self.play(false);
+    }
+
     /// Runs to the lesson's next stop as fast as possible, for at most `work_ms`.
     pub(super) fn fast_forward(&mut self, work_ms: f64) {
-        while let Some(stop) = self.session.run.script.fast_forward_to.take() {
+        while let ScriptState::Skipping(stop) = self.session.run.script.state {
+            self.session.run.script.state = ScriptState::Running;
             if !self.run_until(stop, work_ms) {
-                // Keep a newer stop, if one was set meanwhile.
-                self.session.run.script.fast_forward_to.get_or_insert(stop);
+                // A wait or a newer stop that has come meanwhile stays.
+                if self.session.run.script.state == ScriptState::Running {
+                    self.session.run.script.state = ScriptState::Skipping(stop);
+                }
                 break;
             }
         }
-        if self.session.run.script.is_waiting {
+        if self.session.run.script.is_waiting() {
             self.continue_loading(work_ms);
         }
     }
@@ -200,11 +211,11 @@ impl Controller {
 
         // The rest of the lesson's actions become the run's script.
         let script = Script::new(player.script(at).to_vec(), self.branches().viewed().id());
-        self.session.run.script = Script { has_user_speed, is_waiting: !plays, ..script };
+        self.session.run.script = Script { has_user_speed, ..script };
 
         // A step waits until it has been read, unless it plays at once or the visitor acts in it.
         self.enter_tour_step();
-        self.play(false);
+        self.wait_for_reader();
         self.begin_attempt();
         if plays {
             self.apply_request(PlaybackRequest::Play);
@@ -219,7 +230,7 @@ impl Controller {
         if let Some(player) = self.session.run.kind.lesson_mut()
             && player.progress().is_some_and(is_due)
         {
-            self.session.run.script.is_waiting = false;
+            self.session.run.script.resume();
             player.begin_attempt(self.session.run.branches.shown());
         }
     }
@@ -242,18 +253,12 @@ impl Controller {
                 self.save_progress();
                 let Some(player) = self.session.run.kind.lesson_mut() else { return };
                 let next = std::mem::replace(player, before);
-                self.session.run.script.is_waiting = true;
-                self.play(false);
+                self.wait_for_reader();
                 return self.load_next_run(next, moment);
             }
             _ if is_scripted => {}
-            PlaybackRequest::Rush => {
-                self.session.run.script.fast_forward_to = player.stop().map(|stop| stop.at)
-            }
-            _ => {
-                self.session.run.script.is_waiting = true;
-                self.play(false);
-            }
+            PlaybackRequest::Rush => self.skip_to_stop(),
+            _ => self.wait_for_reader(),
         }
         self.begin_attempt();
         self.save_progress();
@@ -268,8 +273,7 @@ impl Controller {
             && player.observe(self.session.run.branches.shown())
         {
             if self.lessons.scripted_runs == 0 {
-                self.session.run.script.is_waiting = true;
-                self.play(false);
+                self.wait_for_reader();
             }
             self.save_progress();
         }
@@ -286,7 +290,7 @@ impl Controller {
         if !self.is_in_script() {
             return PlaybackRequest::Stay;
         }
-        let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
+        let was_waiting = self.session.run.script.resume();
         // The visitor's tour waits within a step, so time goes on but the step stays.
         let ends_step = was_waiting && !self.is_in_own_tour();
         match self.session.run.kind.lesson_mut() {

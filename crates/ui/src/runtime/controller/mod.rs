@@ -80,7 +80,7 @@ pub(crate) use sidebar_style::{NextState, SidebarStyle, TrackerRoom};
 pub(crate) use slide::Slide;
 pub(crate) use update::Views;
 
-use super::session::{LoadTicket, Session};
+use super::session::{LoadTicket, ScriptState, Session};
 use crate::features::race::watch::Watch;
 use crate::model::layers::Layers;
 use crate::model::workspace::OpenViews;
@@ -172,7 +172,7 @@ impl Controller {
         run.seeking = None;
         run.forgery = None;
         run.attacks.plan = None;
-        run.script.fast_forward_to = None;
+        run.script.state = ScriptState::Running;
         self.search = None;
         self.screen.needs_paint = false;
         self.screen.schedule.record_full_refresh();

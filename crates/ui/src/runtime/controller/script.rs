@@ -7,6 +7,7 @@
 
 use super::Controller;
 use crate::features::lesson::player::LessonPlayer;
+use crate::runtime::session::ScriptState;
 use raftbank_bank::base::Time;
 use raftbank_scenario::Moment;
 
@@ -22,7 +23,7 @@ impl Controller {
         if !self.is_in_script() {
             return self.session.run.branches.step_by(limit, &mut self.session.run.mirror);
         }
-        if self.session.run.script.is_waiting {
+        if self.session.run.script.is_waiting() {
             // Playback from the past has come back to the moment at which the lesson waits.
             if self.session.run.playing {
                 self.play(false);
@@ -37,7 +38,7 @@ impl Controller {
             }
             self.session.run.branches.set_clock(stop.at);
             self.reach_stop();
-            return !self.session.run.script.is_waiting;
+            return !self.session.run.script.is_waiting();
         }
 
         // A scripted action comes after exactly as many steps as it did off screen. Its time alone
@@ -65,7 +66,7 @@ impl Controller {
 
     /// Moves the clock forward when nothing more is due, unless a lesson is waiting.
     pub(super) fn idle_until(&mut self, time: Time) {
-        if !self.is_in_script() || !self.session.run.script.is_waiting {
+        if !self.is_in_script() || !self.session.run.script.is_waiting() {
             self.session.run.branches.set_clock(time);
             self.grade();
         }
@@ -93,8 +94,8 @@ impl Controller {
     /// ends its own pause, since its Next button is gone. So does the tour, to show the result.
     pub(super) fn abandon_script(&mut self) {
         self.session.run.script.steps.clear();
-        let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
-        self.session.run.script.fast_forward_to = None;
+        let was_waiting =
+            std::mem::take(&mut self.session.run.script.state) == ScriptState::Waiting;
         let is_in_tour = self.is_in_own_tour();
         if let Some(player) = self.session.run.kind.lesson_mut() {
             player.act();

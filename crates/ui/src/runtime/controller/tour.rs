@@ -9,6 +9,7 @@ use crate::features::lesson::player::{LessonPlayer, PlaybackRequest};
 use crate::features::lesson::tour;
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::platform::address::Display;
+use crate::runtime::session::ScriptState;
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Action;
 
@@ -36,8 +37,9 @@ impl Controller {
         if !self.tour_player().is_some_and(tour::is_under_way) {
             return false;
         }
-        if self.is_playing() && !self.session.run.script.is_waiting {
-            self.session.run.script.fast_forward_to = Some(self.tip().world().now() + SKIP_MAX);
+        if self.is_playing() && !self.session.run.script.is_waiting() {
+            self.session.run.script.state =
+                ScriptState::Skipping(self.tip().world().now() + SKIP_MAX);
             self.fast_forward(BLOCKING_MS);
         } else {
             self.apply_request(PlaybackRequest::Play);
@@ -75,7 +77,7 @@ impl Controller {
         {
             run.script.branch = Some(viewed.id());
             // A stop belongs to the branch that is left.
-            run.playing |= std::mem::take(&mut run.script.is_waiting);
+            run.playing |= run.script.resume();
             tour::enter_branch(player, viewed.history().tip());
         }
     }

@@ -50,7 +50,7 @@ pub(crate) use commands::SessionCommand;
 pub(crate) use load::{Load, OpenMode};
 pub(crate) use navigation::{LoadTicket, Place, Route};
 pub(crate) use rescue::rescue;
-pub(crate) use run::{Arrival, OpenRun, Script, Seeking};
+pub(crate) use run::{Arrival, OpenRun, Script, ScriptState, Seeking};
 pub(crate) use slots::STEP_KEY;
 pub(crate) use storage::Storage;
 pub(crate) use undo::Undo;

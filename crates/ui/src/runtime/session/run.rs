@@ -184,17 +184,42 @@ impl OpenRun {
 #[derive(Debug, Default)]
 pub(crate) struct Script {
     pub steps: VecDeque<Stamped>,
-    /// Whether the lesson is waiting for the user to continue.
-    pub is_waiting: bool,
-    /// The time to which the engine runs as fast as it can.
-    pub fast_forward_to: Option<Time>,
+    pub state: ScriptState,
     /// Whether the user has chosen a speed.
     pub has_user_speed: bool,
     /// The branch in which the script plays.
     pub branch: Option<BranchId>,
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum ScriptState {
+    /// The script goes on whenever the run plays.
+    #[default]
+    Running,
+    /// The lesson waits for the user to continue. Its past can still be played.
+    Waiting,
+    /// The engine runs to this time as fast as it can.
+    Skipping(Time),
+}
+
 impl Script {
+    pub(crate) fn is_waiting(&self) -> bool {
+        self.state == ScriptState::Waiting
+    }
+
+    pub(crate) fn is_skipping(&self) -> bool {
+        matches!(self.state, ScriptState::Skipping(_))
+    }
+
+    /// Ends a wait, and returns whether there was one.
+    pub(crate) fn resume(&mut self) -> bool {
+        let was_waiting = self.is_waiting();
+        if was_waiting {
+            self.state = ScriptState::Running;
+        }
+        was_waiting
+    }
+
     pub(crate) fn new(steps: Vec<Stamped>, branch: BranchId) -> Self {
         Self { steps: steps.into(), branch: Some(branch), ..Self::default() }
     }

@@ -3,8 +3,7 @@
 //! A step normally goes through its phases in order: it is read, watched, explained if it has a
 //! question, and then the next step is prepared.
 
-use super::{LessonPlayer, Phase, PlaybackRequest};
-use crate::features::lesson::challenge::rounds::RoundProgress;
+use super::{LessonPlayer, Mode, Phase, PlaybackRequest};
 use crate::features::lesson::tour::TourProgress;
 use raftbank_sim::sim::Simulation;
 
@@ -18,11 +17,11 @@ impl LessonPlayer {
             // The visitor's tour goes on in the bank that is there, so it has no phases.
             _ if self.tour().is_some() => {
                 self.step_index += 1;
-                self.tour = Some(TourProgress::default());
+                self.mode = Mode::Tour(TourProgress::default());
                 PlaybackRequest::Play
             }
             // A slide is not read first: the next one plays at once.
-            Phase::Explained if self.is_slide_show => {
+            Phase::Explained if self.is_slide_show() => {
                 self.step_index += 1;
                 if self.step().is_none() {
                     self.phase = Phase::Reading;
@@ -50,7 +49,7 @@ impl LessonPlayer {
         // A challenge's solution, which has no step, stops at its end as a question does.
         let asks = self.step().is_none_or(|step| step.question.is_some());
         match self.phase {
-            Phase::Watching if asks || self.is_slide_show => self.phase = Phase::Explained,
+            Phase::Watching if asks || self.is_slide_show() => self.phase = Phase::Explained,
             Phase::Watching => {
                 self.phase = Phase::Preparing;
                 return PlaybackRequest::Rush;
@@ -71,24 +70,24 @@ impl LessonPlayer {
     /// Goes back to the start of this step, or to the previous step if this one has not started.
     /// A slide always goes to the previous one.
     pub(crate) fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
-        if let Some(review) = self.review.take() {
-            // While a solution from a link is under review, Back plays it again. `solve` restarts
-            // the step, which would forget the review, so that is set aside meanwhile.
-            let handed_in = self.handed_in.take();
-            self.solve(simulation);
-            self.review = Some(review);
-            self.handed_in = handed_in;
+        // Back plays a solution from a link again.
+        if let Mode::Review(_) = self.mode {
+            self.is_away = false;
+            self.progress.end(simulation);
+            self.play_solution();
             // On the solution's engine revision, the challenge may start at another moment.
             return PlaybackRequest::From(self.from());
         }
         let has_started =
             self.phase != Phase::Reading || self.tour().is_some_and(TourProgress::has_stopped);
-        let goes_to_previous = !has_started || self.is_slide_show;
-        if goes_to_previous && !self.is_away && self.round.is_none() {
+        let goes_to_previous = !has_started || self.is_slide_show();
+        if goes_to_previous && !self.is_away && !self.has_rounds() {
             self.step_index = self.step_index.saturating_sub(1);
         }
         // Back keeps the tour's bank even if it could not be set up.
-        self.tour.iter_mut().for_each(|progress| *progress = TourProgress::default());
+        if let Mode::Tour(progress) = &mut self.mode {
+            *progress = TourProgress::default();
+        }
         self.restart(simulation)
     }
 
@@ -96,30 +95,36 @@ impl LessonPlayer {
     pub(crate) fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
         self.is_away = false;
         self.phase = Phase::Reading;
-        self.review = None;
         self.handed_in = None;
-        // A default progress makes the runtime set the step up again in the same bank.
-        if let Some(progress) = self.tour.as_mut().filter(|progress| !progress.has_failed()) {
-            *progress = TourProgress::default();
-            return PlaybackRequest::Play;
+        match &mut self.mode {
+            // A default progress makes the runtime set the step up again in the same bank.
+            Mode::Tour(progress) if !progress.has_failed() => {
+                *progress = TourProgress::default();
+                return PlaybackRequest::Play;
+            }
+            Mode::Rounds(_) | Mode::Review(_) => {
+                self.mode = Mode::first(self.entry, &self.prepared)
+            }
+            Mode::Steps | Mode::Tour(_) | Mode::Slides { .. } => {}
         }
         if let Some(chosen) = self.chosen.get_mut(self.step_index) {
             *chosen = None;
         }
         self.progress.end(simulation);
-        self.round.iter_mut().for_each(|progress| *progress = RoundProgress::default());
         PlaybackRequest::From(self.from())
     }
 
     /// Shows or hides the choice of a rule to switch off.
     pub(crate) fn choose_rule(&mut self, is_choosing: bool) -> PlaybackRequest {
-        self.round.iter_mut().for_each(|progress| progress.is_choosing = is_choosing);
+        if let Mode::Rounds(progress) = &mut self.mode {
+            progress.is_choosing = is_choosing;
+        }
         PlaybackRequest::Stay
     }
 
     /// Starts the round with this index, if there is one.
     pub(crate) fn start_round(&mut self, index: usize, simulation: &Simulation) -> PlaybackRequest {
-        if self.round.is_none() || index > self.prepared.step_count() {
+        if !self.has_rounds() || index > self.prepared.step_count() {
             return PlaybackRequest::Stay;
         }
         self.step_index = index;
@@ -129,9 +134,13 @@ impl LessonPlayer {
     /// Restarts the challenge, and plays its solution.
     pub(crate) fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
         let request = self.restart(simulation);
+        self.play_solution();
+        request
+    }
+
+    fn play_solution(&mut self) {
         self.progress.shows_solution = true;
         self.phase = Phase::Watching;
-        request
     }
 
     pub(crate) fn hint(&mut self) -> PlaybackRequest {
@@ -160,13 +169,11 @@ impl LessonPlayer {
     /// Grades the attempt after the simulation has advanced. Returns true if playback must
     /// pause: the challenge is decided or waits for a move, or the tour has reached a stop.
     pub(crate) fn observe(&mut self, simulation: &Simulation) -> bool {
-        if let Some(progress) = &mut self.tour {
-            return progress.observe(self.step_index, simulation, false);
-        }
-        match &mut self.round {
+        match &mut self.mode {
+            Mode::Tour(progress) => progress.observe(self.step_index, simulation, false),
             _ if self.progress.shows_solution => false,
-            Some(round) => round.observe(simulation),
-            None => self.progress.observe(simulation),
+            Mode::Rounds(progress) => progress.observe(simulation),
+            _ => self.progress.observe(simulation),
         }
     }
 

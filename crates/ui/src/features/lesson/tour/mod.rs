@@ -24,7 +24,7 @@ pub(crate) use slides::forgery;
 
 use super::narration::{lesson_button, next_or_skip};
 use super::page::{StepPage, TourGuidance};
-use super::player::LessonPlayer;
+use super::player::{LessonPlayer, Mode};
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::explanation::Explanation;
 use crate::model::sidebar::{ButtonStyle, FooterButton};
@@ -56,7 +56,7 @@ pub(crate) fn set_up(
     mirror: &mut Mirror<impl Disk>,
 ) {
     let Some(task) = TASKS.get(player.step_index()).copied() else { return };
-    let Some(progress) = player.tour.as_mut().filter(|tour| tour.stage == Stage::Due) else {
+    let Mode::Tour(progress @ TourProgress { stage: Stage::Due, .. }) = &mut player.mode else {
         return;
     };
     let actions_before = branches.shown().world().actions().len();
@@ -71,10 +71,10 @@ pub(crate) fn set_up(
 
 /// Begins the visitor's step again in another branch, which the tour goes on with.
 pub(crate) fn enter_branch(player: &mut LessonPlayer, tip: &Simulation) {
-    if player.tour.is_some()
+    if player.tour().is_some()
         && let Some(task) = TASKS.get(player.step_index())
     {
-        player.tour = Some(TourProgress::begin(*task, tip, None));
+        player.mode = Mode::Tour(TourProgress::begin(*task, tip, None));
     }
 }
 
@@ -85,12 +85,14 @@ pub(crate) fn set_up_at(player: &LessonPlayer) -> Option<Moment> {
 
 /// Keeps the visitor's bank while it is not shown: during a reload, or behind the slides.
 pub(crate) fn keep_bank(player: &mut LessonPlayer, run: Run) {
-    player.kept_bank = is_tour(player).then(|| Rc::new(run));
+    if is_tour(player) {
+        player.mode = Mode::Slides { kept_bank: Some(Rc::new(run)) };
+    }
 }
 
 /// Returns the bank that the visitor's next step goes on with, if it is not the one that is shown.
 pub(crate) fn kept_bank(player: &LessonPlayer) -> Option<Run> {
-    player.kept_bank.as_deref().cloned()
+    if let Mode::Slides { kept_bank } = &player.mode { kept_bank.as_deref().cloned() } else { None }
 }
 
 /// Whether *Next* stays within the visitor's step, and leads to its next stop or its result.
@@ -174,7 +176,7 @@ pub(crate) fn feedback(player: &LessonPlayer, world: &World) -> Option<String> {
     if slides::is_resting(player) {
         return slides::result(task, world);
     }
-    guidance(task, player.tour.as_ref()?, world).0
+    guidance(task, player.tour()?, world).0
 }
 
 /// Returns what to say below the step's text, and the button that leads on.

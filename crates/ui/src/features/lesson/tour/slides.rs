@@ -16,7 +16,7 @@ use raftbank_text::capitalize;
 
 /// Whether a slide has played, and waits for the next key.
 pub(super) fn is_resting(player: &LessonPlayer) -> bool {
-    player.is_slide_show && player.phase() == Phase::Explained
+    player.is_slide_show() && player.phase() == Phase::Explained
 }
 
 /// Says in one line what a slide has come to. Returns `None` if the bank does not show it.
