@@ -18,9 +18,8 @@
 use crate::model::command::{Actor, BankId};
 use crate::model::script_state::state;
 use crate::platform::browser;
-use crate::runtime::driver::{Driver, Runtime, open_run};
-use crate::runtime::session::OpenMode;
-use js_sys::{Object, Promise, Reflect};
+use crate::runtime::driver::{Driver, Runtime};
+use js_sys::{Object, Reflect};
 use raftbank_bank::base::{Span, Time};
 use raftbank_scenario::parse_action;
 use raftbank_sim::sim::{Action, Simulation};
@@ -207,18 +206,12 @@ impl Runtime {
     }
 
     fn load(&self, run: &JsValue) -> Result<JsValue, JsValue> {
-        let Some(text) = run.as_string().or_else(|| json_of(run)) else {
-            return Ok(Promise::reject(&JsValue::from(ArgumentError::Run)).into());
+        let (runtime, json) = (self.clone(), run.as_string().or_else(|| json_of(run)));
+        let loaded = async move {
+            let json = json.ok_or(ArgumentError::Run)?;
+            runtime.load_run(&json).await.map_err(|cause| error(&cause.to_string()))?;
+            Ok(JsValue::UNDEFINED)
         };
-        let runtime = self.clone();
-        let promise = Promise::new(&mut |resolve, reject| {
-            open_run(&runtime, &text, OpenMode::Successor, move |result| {
-                let _ = match result {
-                    Ok(()) => resolve.call0(&JsValue::UNDEFINED),
-                    Err(why) => reject.call1(&JsValue::UNDEFINED, &error(&why.to_string())),
-                };
-            });
-        });
-        Ok(promise.into())
+        Ok(future_to_promise(loaded).into())
     }
 }

@@ -113,7 +113,7 @@ impl Controller {
             (Owner::Search, self.is_searching()),
             (Owner::Workbook, self.waits_for_student()),
             (Owner::Tool, self.navigation.tool.is_some()),
-            (Owner::Loading, self.shows_progress()),
+            (Owner::Loading, self.loading_progress().is_some()),
             (Owner::ReducedMotion, has_result && self.platform.prefers_reduced_motion()),
         ];
         for (owner, has_reason) in reasons {

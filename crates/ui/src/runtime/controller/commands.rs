@@ -145,7 +145,7 @@ impl Controller {
             Command::Rejoin(server) => self.rejoin(server),
             Command::Tamper(command) => self.tamper_by_hand(command),
             Command::PlayLogs(start) => self.play_logs(*start),
-            Command::CancelLoading => self.cancel_loading(),
+            Command::CancelLoading => _ = self.cancel_loading(),
             Command::Return => self.leave(),
             Command::Reset { seed } => self.execute_in_session(SessionCommand::StartAgain { seed }),
             Command::ResetWith(config) => {

@@ -21,12 +21,13 @@ impl Controller {
         // Loading the tour that is open would replace the visitor's bank.
         if name == library::TOUR && self.is_in_tour() {
             self.close_from(Level::Panel);
-            return self.cancel_loading();
+            self.cancel_loading();
+            return;
         }
         self.sync_homework();
         self.homework.resumed = (self.homework.turn == Turn::Undecided).then_some(name);
         let step = self.saved_step(name);
-        let ticket = self.begin_opening();
+        let ticket = self.cancel_loading();
         self.effects.push_back(Effect::FetchLesson { name, step, ticket });
     }
 

@@ -1,6 +1,6 @@
 //! Brings back the runs that the tab keeps: see `session::kept`.
 
-use super::lesson_loader::Loading;
+use super::loading::Loading;
 use super::turn::Turn;
 use super::{Controller, Start};
 use crate::features::lesson::player::{LessonPlayer, Source};
@@ -67,17 +67,16 @@ impl Controller {
 
     fn begin_repetition(&mut self, kept: KeptRun, start: Run, kind: RunKind) {
         match Repetition::new(kept, start, kind) {
-            Ok(repetition) => self.lessons.loading = Some(Loading::Repeating(Box::new(repetition))),
+            Ok(repetition) => self.set_loading(Loading::Repeating(Box::new(repetition))),
             Err(error) => self.report_not_repeated(&error),
         }
         self.continue_loading(BLOCKING_MS);
     }
 
-    /// Does one slice of work, and stores the remainder in `lessons.loading`.
     pub(super) fn continue_repetition(&mut self, repetition: Repetition) {
         match repetition.advance() {
             Ok(repetition) if repetition.is_done() => self.show_repeated(repetition),
-            Ok(repetition) => self.lessons.loading = Some(Loading::Repeating(Box::new(repetition))),
+            Ok(repetition) => self.set_loading(Loading::Repeating(Box::new(repetition))),
             Err(error) => self.report_not_repeated(&error),
         }
     }
@@ -118,7 +117,7 @@ impl Controller {
     /// Notes whose lesson is open, and brings their undecided attempt back once they are at the start
     /// of its challenge again.
     pub(super) fn follow_attempts(&mut self) {
-        if self.lessons.loading.is_some() || self.homework.is_lesson_outdated {
+        if self.is_loading() || self.homework.is_lesson_outdated {
             return;
         }
         if matches!(self.homework.turn, Turn::Taken { .. }) {

@@ -8,7 +8,6 @@
 //! which the user must reach a goal.
 
 use super::Controller;
-use super::lesson_loader::Loading;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::challenge_progress::ChallengeProgress;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
@@ -24,10 +23,9 @@ use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::History;
 use std::rc::Rc;
 
-/// The state of lesson loading and the scenario editor.
+/// The state of lessons and their editor that outlasts a run.
 #[derive(Default)]
 pub(crate) struct LessonState {
-    pub(super) loading: Option<Loading>,
     /// The number of calls of the JavaScript API's `raftbank.run` that are in progress. While there
     /// are any, lessons do not pause between steps.
     pub(crate) scripted_runs: u32,

@@ -1,11 +1,8 @@
-//! Loads lessons incrementally, one slice per frame.
-//!
-//! A scenario is first played off screen, and jumping to another step replays its run up to that
-//! step. Either can be slow, so both work in slices, as a seek does; a quick load finishes within
-//! the command that started it. The page keeps showing the current run, with its clock held,
-//! until loading succeeds, so a failed or cancelled load changes nothing.
+//! The phases of a lesson's load: its scenario is played off screen, a submitted solution is graded,
+//! and the run is replayed up to the step at which the lesson opens. `loading` drives them.
 
-use super::Controller;
+use super::loading::{Loading, STEPS_MAX, STEPS_PER_CLOCK_CHECK};
+use super::{Controller, Platform};
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
@@ -14,8 +11,7 @@ use crate::model::layers::{Layer, Level};
 use crate::model::render_schedule::BLOCKING_MS;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
-use crate::runtime::session::kept::{KeptRun, Repetition};
-use raftbank_scenario::payment_file::Reading;
+use crate::runtime::session::kept::KeptRun;
 use raftbank_scenario::{
     HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
     TextOrigin,
@@ -23,11 +19,6 @@ use raftbank_scenario::{
 use raftbank_sim::sim::Replay;
 use raftbank_sim::sim::history::{History, Recorder};
 use std::rc::Rc;
-
-/// The step limit for playing a scenario off screen: a few seconds of work.
-pub(super) const STEPS_MAX: u64 = 2_000_000;
-
-pub(super) const STEPS_PER_CLOCK_CHECK: u64 = 128;
 
 /// The time for which a lesson's next run loads without showing progress.
 const NEXT_RUN_MS: f64 = 400.0;
@@ -59,8 +50,8 @@ impl Start {
     }
 }
 
-/// The current phase of loading a lesson, a kept run or a file of payments.
-pub(super) enum Loading {
+/// The phase that a lesson's load is in.
+pub(super) enum LessonLoad {
     /// Playing the scenario off screen. An error reopens `panel`, such as Learn with its editor.
     Preparing {
         preparation: Box<Preparation>,
@@ -79,12 +70,21 @@ pub(super) enum Loading {
         shown_from_ms: f64,
         opens_share: bool,
     },
-    /// Playing a kept run again.
-    Repeating(Box<Repetition>),
-    /// Waiting to read a file of payments.
-    UnreadPayments(String),
-    /// Playing a file of payments.
-    Payments(Box<Preparation>, Reading),
+}
+
+impl LessonLoad {
+    /// Returns what is being done and the fraction of it that is, once that is to be shown.
+    pub(super) fn progress(&self, platform: &dyn Platform) -> Option<(&'static str, f64)> {
+        match self {
+            Self::Preparing { preparation, .. } => {
+                Some(("Loading the scenario", preparation.progress()))
+            }
+            Self::Grading { grading, .. } => Some(("Grading the solution", grading.progress())),
+            Self::Replaying { replay, shown_from_ms, .. } => (platform.clock_ms()
+                >= *shown_from_ms)
+                .then(|| ("Replaying the lesson up to this step", replay.progress())),
+        }
+    }
 }
 
 impl Controller {
@@ -107,7 +107,6 @@ impl Controller {
         source: Option<Source>,
         start: Start,
     ) {
-        // Cancel any earlier load.
         self.cancel_loading();
         self.sync_homework();
         match Scenario::parse(text) {
@@ -127,8 +126,8 @@ impl Controller {
                         }
                     };
                 let (text, panel) = (text.into(), self.layers().panel());
-                let loading = Loading::Preparing { preparation, text, source, start, panel };
-                self.lessons.loading = Some(loading);
+                let load = LessonLoad::Preparing { preparation, text, source, start, panel };
+                self.set_loading(Loading::Lesson(load));
                 self.lessons.problem = None;
                 // Close Learn, so that the lesson or its loading progress is visible.
                 self.close_from(Level::Panel);
@@ -149,7 +148,7 @@ impl Controller {
         self.continue_loading(BLOCKING_MS);
     }
 
-    /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
+    /// Loads a lesson's next run after this operation: the open run cannot be replaced while it
     /// steps.
     pub(super) fn load_next_run(&mut self, player: LessonPlayer, to: Moment) {
         self.begin_replay(player, to, self.platform.clock_ms() + NEXT_RUN_MS, false);
@@ -170,8 +169,8 @@ impl Controller {
             Ok(replay) => {
                 let replay = Box::new(replay);
                 let player = Box::new(player);
-                let loading = Loading::Replaying { replay, player, to, shown_from_ms, opens_share };
-                self.lessons.loading = Some(loading);
+                let load = LessonLoad::Replaying { replay, player, to, shown_from_ms, opens_share };
+                self.set_loading(Loading::Lesson(load));
             }
             Err(error) => self.show_notice(&error.to_string()),
         }
@@ -179,77 +178,50 @@ impl Controller {
 
     /// Cancels a replay to another step, because the user has continued from the current one.
     pub(super) fn cancel_replay(&mut self) {
-        self.lessons.loading.take_if(|loading| matches!(loading, Loading::Replaying { .. }));
+        self.loading.take_if(|(_, loading)| {
+            matches!(loading, Loading::Lesson(LessonLoad::Replaying { .. }))
+        });
     }
 
-    pub(super) fn continue_loading(&mut self, work_ms: f64) {
-        let end = self.platform.clock_ms() + work_ms;
-        while let Some(loading) = self.lessons.loading.take() {
-            self.load_slice(loading);
-            if self.platform.clock_ms() >= end {
-                break;
-            }
-        }
-    }
-
-    /// Does one slice of work, and stores the remainder in `lessons.loading`.
-    fn load_slice(&mut self, loading: Loading) {
-        match loading {
-            Loading::Preparing { mut preparation, text, source, start, panel } => match preparation
-                .advance(STEPS_PER_CLOCK_CHECK)
-            {
-                Ok(false) => {
-                    let loading = Loading::Preparing { preparation, text, source, start, panel };
-                    self.lessons.loading = Some(loading);
-                }
-                Ok(true) => self.open_prepared(*preparation, text, source, start),
-                Err(error) => {
-                    panel.inspect(|panel| self.layers_mut().open(Layer::Panel(*panel)));
-                    self.report_scenario_error(&text, &error);
-                }
-            },
-            Loading::Repeating(repetition) => self.continue_repetition(*repetition),
-            Loading::UnreadPayments(text) => self.read_payments(&text),
-            Loading::Payments(preparation, reading) => self.continue_payments(preparation, reading),
-            Loading::Grading { mut grading, player, submission } => {
-                match grading.advance(STEPS_PER_CLOCK_CHECK) {
-                    Ok(None) => {
-                        let loading = Loading::Grading { grading, player, submission };
-                        self.lessons.loading = Some(loading);
+    pub(super) fn continue_lesson(&mut self, load: LessonLoad) {
+        use LessonLoad::{Grading, Preparing, Replaying};
+        let rest = match load {
+            Preparing { mut preparation, text, source, start, panel } => {
+                match preparation.advance(STEPS_PER_CLOCK_CHECK) {
+                    Ok(false) => Preparing { preparation, text, source, start, panel },
+                    Ok(true) => return self.open_prepared(*preparation, text, source, start),
+                    Err(error) => {
+                        panel.inspect(|panel| self.layers_mut().open(Layer::Panel(*panel)));
+                        return self.report_scenario_error(&text, &error);
                     }
+                }
+            }
+            Grading { mut grading, player, submission } => {
+                match grading.advance(STEPS_PER_CLOCK_CHECK) {
+                    Ok(None) => Grading { grading, player, submission },
                     Ok(Some(grade)) => {
                         let end = grade.playback.end;
-                        self.return_to(player.reviewing(submission, grade), end);
+                        return self.return_to(player.reviewing(submission, grade), end);
                     }
-                    Err(error) => self.report_grading_error(&error),
+                    Err(error) => return self.report_grading_error(&error),
                 }
             }
-            Loading::Replaying { mut replay, player, to, shown_from_ms, opens_share } => {
+            Replaying { mut replay, player, to, shown_from_ms, opens_share } => {
                 match replay.advance(STEPS_PER_CLOCK_CHECK) {
-                    Ok(false) => {
-                        self.lessons.loading = Some(Loading::Replaying {
-                            replay,
-                            player,
-                            to,
-                            shown_from_ms,
-                            opens_share,
-                        })
-                    }
+                    Ok(false) => Replaying { replay, player, to, shown_from_ms, opens_share },
                     Ok(true) => {
                         self.homework.is_lesson_outdated = false;
                         self.show_lesson(replay.into_history(), *player, to);
                         if opens_share {
                             self.show_panel(Some(Panel::Share));
                         }
+                        return;
                     }
-                    Err(error) => self.show_notice(&error.to_string()),
+                    Err(error) => return self.show_notice(&error.to_string()),
                 }
             }
-        }
-        if self.lessons.loading.is_none() {
-            // Show the result in this frame.
-            self.screen.schedule.request_full_refresh();
-        }
+        };
+        self.set_loading(Loading::Lesson(rest));
     }
 
     /// Continues after a scenario has played off screen: grades a solution, or replays the run up to
@@ -285,8 +257,11 @@ impl Controller {
                     Scenario::parse(&player.text).expect("the text has just been played");
                 let grading =
                     Box::new(Regrading::new(scenario, submission.clone()).reusing(&lesson));
-                self.lessons.loading = Some(Loading::Grading { grading, player, submission });
-                return;
+                return self.set_loading(Loading::Lesson(LessonLoad::Grading {
+                    grading,
+                    player,
+                    submission,
+                }));
             }
         }
         let from = player.from();
@@ -296,38 +271,5 @@ impl Controller {
 
     fn report_grading_error(&mut self, error: &SubmissionError) {
         self.report_not_opened(format!("The link cannot be graded: {error}."));
-    }
-
-    /// Whether a load's progress fills the sidebar.
-    pub(super) fn shows_progress(&self) -> bool {
-        self.loading_progress().is_some()
-    }
-
-    /// Describes the load in progress, with a percentage.
-    pub(crate) fn loading_progress(&self) -> Option<String> {
-        let (activity, part) = match &self.lessons.loading {
-            None => ("Loading the run", self.opening_progress()?),
-            Some(Loading::Preparing { preparation, .. }) => {
-                ("Loading the scenario", preparation.progress())
-            }
-            Some(Loading::Repeating(repetition)) => ("Loading the run", repetition.progress()),
-            Some(Loading::UnreadPayments(_)) => ("Playing the payments", 0.0),
-            Some(Loading::Payments(preparation, _)) => {
-                ("Playing the payments", preparation.progress())
-            }
-            Some(Loading::Grading { grading, .. }) => ("Grading the solution", grading.progress()),
-            Some(Loading::Replaying { shown_from_ms, .. })
-                if self.platform.clock_ms() < *shown_from_ms =>
-            {
-                return None;
-            }
-            Some(Loading::Replaying { replay, .. }) => {
-                ("Replaying the lesson up to this step", replay.progress())
-            }
-        };
-        Some(match (part * 100.0) as u32 {
-            100.. => format!("{activity}…"),
-            percent => format!("{activity}… {percent}%"),
-        })
     }
 }

@@ -18,9 +18,9 @@
 //!
 //! # Long work
 //!
-//! A seek (`time_travel`), the loading of a lesson (`lesson_loader`) and mining (`tamper`) can take
-//! longer than a frame. Each works until its budget of real time is used up, and continues in the
-//! next frame. That is why the platform is a clock and not a single time. Real time decides only
+//! A seek (`time_travel`), a load (`loading`) and mining (`tamper`) can take longer than a
+//! frame. Each works until its budget of real time is used up, and continues later.
+//! That is why the platform is a clock and not a single time. Real time decides only
 //! when the simulation steps, never what happens in it.
 
 mod act;
@@ -39,6 +39,7 @@ mod homework;
 mod kept;
 mod lesson;
 mod lesson_loader;
+mod loading;
 mod logs;
 mod navigation;
 mod page;
@@ -99,8 +100,10 @@ pub(crate) struct Controller {
     pub(crate) lessons: lesson::LessonState,
     homework: homework::HomeworkState,
     pub(crate) search: Option<search::ActiveSearch>,
-    /// The latest replay of a link or a file, and the fraction of it that is done.
-    pub(crate) opening: Option<(LoadTicket, f64)>,
+    /// The load that began last. [`Self::loading`] says whether it is still wanted.
+    loading: Option<(LoadTicket, loading::Loading)>,
+    /// The run's load that ended last.
+    last_load: Option<(LoadTicket, loading::Loaded)>,
     comparing: Option<compare::Comparing>,
     /// The attack that a lesson's step shows.
     race: Option<Watch>,
@@ -128,7 +131,8 @@ impl Controller {
             lessons: lesson::LessonState::default(),
             homework: homework::HomeworkState::default(),
             search: None,
-            opening: None,
+            loading: None,
+            last_load: None,
             comparing: None,
             race: None,
             effects: VecDeque::new(),

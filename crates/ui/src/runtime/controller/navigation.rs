@@ -96,7 +96,7 @@ impl Controller {
     /// that is still undecided.
     pub(crate) fn place(&self) -> Option<Place> {
         match &self.navigation.tool {
-            _ if self.lessons.loading.is_some() => None,
+            _ if self.is_loading() => None,
             Some(tool) => Some(Place::Tool(tool.clone())),
             None if self.layers().has_learn() => Some(Place::Learn),
             None => Some(self.session.run_place()),

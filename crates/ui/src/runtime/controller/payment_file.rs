@@ -1,7 +1,7 @@
 //! Plays a file of payments off screen, and shows the bank that results as an imported run.
 
 use super::Controller;
-use super::lesson_loader::{Loading, STEPS_MAX, STEPS_PER_CLOCK_CHECK};
+use super::loading::{Loading, STEPS_MAX, STEPS_PER_CLOCK_CHECK};
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::model::render_schedule::BLOCKING_MS;
@@ -11,7 +11,7 @@ use raftbank_sim::sim::Config;
 use raftbank_sim::sim::history::Moment;
 use raftbank_text::sentence;
 
-/// The size of a file that is read at once. A larger one gets a frame of its own, after its progress is drawn.
+/// The size of a file that is read at once. A larger one is read after its progress is drawn.
 const QUICK_BYTES_MAX: usize = 32_000;
 
 impl Controller {
@@ -19,7 +19,7 @@ impl Controller {
     pub(crate) fn open_payments(&mut self, text: &str) {
         self.cancel_loading();
         self.uncover_run();
-        self.lessons.loading = Some(Loading::UnreadPayments(text.to_owned()));
+        self.set_loading(Loading::UnreadPayments(text.to_owned()));
         if text.len() <= QUICK_BYTES_MAX {
             self.continue_loading(BLOCKING_MS);
         }
@@ -39,7 +39,7 @@ impl Controller {
         {
             Ok((scenario, reading)) => {
                 let preparation = Box::new(Preparation::new(scenario, STEPS_MAX).recording());
-                self.lessons.loading = Some(Loading::Payments(preparation, reading));
+                self.set_loading(Loading::Payments(preparation, reading));
             }
             Err(error) => self.report_not_opened(sentence(&error.to_string())),
         }
@@ -52,14 +52,13 @@ impl Controller {
         self.play(true);
     }
 
-    /// Does one slice of work, and stores the remainder in `lessons.loading`.
     pub(super) fn continue_payments(
         &mut self,
         mut preparation: Box<Preparation>,
         reading: Reading,
     ) {
         match preparation.advance(STEPS_PER_CLOCK_CHECK) {
-            Ok(false) => self.lessons.loading = Some(Loading::Payments(preparation, reading)),
+            Ok(false) => self.set_loading(Loading::Payments(preparation, reading)),
             Ok(true) => {
                 let player = preparation.into_player().expect("a file's scenario has a cluster");
                 let run = ImportedRun {

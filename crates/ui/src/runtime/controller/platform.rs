@@ -6,7 +6,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::platform::work::WorkStore;
-use crate::runtime::session::{Load, LoadTicket};
+use crate::runtime::session::LoadTicket;
 use raftbank_sim::sim::{Action, Simulation};
 use std::rc::Rc;
 
@@ -68,8 +68,6 @@ pub(crate) enum Effect {
     ClearLink,
     /// Ask the browser not to evict the saved bank when it runs short of space.
     RequestPersistence,
-    /// Replay a run in slices, and show it at its end.
-    Replay(Box<Load>),
     /// Compress this JSON of a student's work into a link.
     PackHomework(String),
     /// Fetch the lessons' texts ahead of time.

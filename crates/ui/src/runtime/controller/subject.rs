@@ -77,7 +77,10 @@ impl Controller {
     /// while the narration answers a file or a link.
     fn subject_of_run(&self, narration: &Narration) -> Option<Subject> {
         let is_refused = self.session.run.sticky_banners.iter().any(Banner::is_refusal);
-        if is_refused || self.shows_progress() || matches!(narration, Narration::Receipt(_)) {
+        if is_refused
+            || self.loading_progress().is_some()
+            || matches!(narration, Narration::Receipt(_))
+        {
             None
         } else if self.branches().compared().is_some() {
             Some(Subject::Branches)
@@ -122,7 +125,7 @@ impl Controller {
                 narration.frame().0.exit.clone()?
             }
             Some(Layer::ShortAnswer) => Command::Explain(false),
-            None if self.shows_progress() => Command::CancelLoading,
+            None if self.loading_progress().is_some() => Command::CancelLoading,
             None if self.screen.display == Display::Lecture => Command::Display(Display::Page),
             None if state.shows_workspace => Command::ShowWorkspace(false),
             None => match self.subject(&narration) {

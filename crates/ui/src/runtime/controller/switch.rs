@@ -1,15 +1,15 @@
 //! Commands that change which run is shown or saved. The session makes the change, and this module
 //! updates the screen.
 
+use super::Controller;
 use super::frame::WORK_MS;
-use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
 use crate::features::timeline::rest::Rest;
 use crate::features::timeline::start_time;
 use crate::model::layers::Layer;
 use crate::model::selection::Selection;
+use crate::runtime::session::Session;
 use crate::runtime::session::SessionCommand;
-use crate::runtime::session::{LoadTicket, Session};
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::run::InitialView;
@@ -31,7 +31,6 @@ impl Controller {
     /// Drops what belonged to the previous run, and applies what the new one asks for on arrival.
     fn show_new_run(&mut self) {
         self.platform.begin_crash_journal(self.tip());
-        self.lessons.loading = None;
         self.cancel_search();
         self.screen.reset_for_new_run();
         let arrival = std::mem::take(&mut self.session.run.arrival);
@@ -52,10 +51,7 @@ impl Controller {
     pub(crate) fn execute_in_session(&mut self, command: SessionCommand) {
         match self.switch(|session| session.execute(&command)) {
             Ok(None) => {}
-            Ok(Some(load)) => {
-                self.lessons.loading = None;
-                self.effects.push_back(Effect::Replay(Box::new(load)));
-            }
+            Ok(Some(load)) => _ = self.load_run(load, None),
             Err(error) => self.show_notice(&error.to_string()),
         }
     }
@@ -71,29 +67,6 @@ impl Controller {
     /// Skips the idle time before the first election timeout.
     pub(crate) fn skip_to_first_election(&mut self) {
         self.run_until(start_time(self.simulation().world()), WORK_MS);
-    }
-
-    /// Cancels whatever is loading, and returns the ticket for the next load.
-    pub(crate) fn begin_opening(&mut self) -> LoadTicket {
-        self.lessons.loading = None;
-        self.session.begin_load()
-    }
-
-    pub(crate) fn cancel_loading(&mut self) {
-        self.begin_opening();
-    }
-
-    /// Cancels a load whose progress fills the sidebar, because the visitor has turned to something else.
-    pub(super) fn abandon_loading(&mut self) {
-        if self.shows_progress() {
-            self.cancel_loading();
-        }
-    }
-
-    /// Returns the fraction of a replay that is done, while one is under way.
-    pub(crate) fn opening_progress(&self) -> Option<f64> {
-        let (ticket, fraction) = self.opening?;
-        self.session.is_wanted(ticket).then_some(fraction)
     }
 
     /// Returns the current run as it is exported: with its name, caption, selection and speed, but

@@ -88,7 +88,7 @@ impl Controller {
                 self.end_turn();
             }
         }
-        if self.homework.is_lesson_outdated && panel.is_none() && self.lessons.loading.is_none() {
+        if self.homework.is_lesson_outdated && panel.is_none() && !self.is_loading() {
             self.reopen_lesson_afresh();
         }
     }

@@ -7,6 +7,7 @@ use crate::features::banks::Listing;
 use crate::model::command::BankId;
 use crate::model::selection::Panel;
 use crate::platform::browser;
+use crate::runtime::controller::Controller;
 use crate::runtime::session::{ArchiveError, LoadTicket, Output, Reply, Request, SessionError};
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
@@ -44,10 +45,10 @@ impl Runtime {
     /// Reads the list of banks, after any change that is under way. Returns `None` after a panic.
     pub(crate) async fn list_banks(&self) -> Option<Listing> {
         self.with(|driver| driver.controller.session.refresh_listing())?;
-        while self.with(|driver| driver.controller.session.is_busy())? {
-            TimeoutFuture::new(POLL_INTERVAL_MS).await;
-        }
-        self.with(|driver| driver.controller.session.listing())
+        let listing = |controller: &Controller| {
+            (!controller.session.is_busy()).then(|| controller.session.listing())
+        };
+        self.poll(listing).await.ok()
     }
 
     /// Opens a bank of the list, and resolves when it is shown.
@@ -63,13 +64,19 @@ impl Runtime {
 
     /// Waits until a change of bank has ended and is drawn, and returns how it ended.
     pub(super) async fn end_of_switch(&self, ticket: LoadTicket) -> Result<(), SessionError> {
+        let result = self.poll(|controller| controller.session.outcome(ticket)).await?;
+        self.wait_until_drawn().await;
+        result
+    }
+
+    /// Waits until `outcome` has one. It is an error if the page stops meanwhile.
+    pub(super) async fn poll<T>(
+        &self,
+        outcome: impl Fn(&Controller) -> Option<T>,
+    ) -> Result<T, SessionError> {
         loop {
-            let outcome = self.with(|driver| driver.controller.session.outcome(ticket));
-            match outcome.ok_or(SessionError::Cancelled)? {
-                Some(result) => {
-                    self.wait_until_drawn().await;
-                    return result;
-                }
+            match self.with(|driver| outcome(&driver.controller)).ok_or(SessionError::Cancelled)? {
+                Some(outcome) => return Ok(outcome),
                 None => TimeoutFuture::new(POLL_INTERVAL_MS).await,
             }
         }

@@ -5,7 +5,6 @@
 //! *Compare* shows one run under Raft and under Bitcoin's longest-chain rule, which
 //! `raftbank_nakamoto` simulates.
 
-use super::open_run::{open_compared, open_run, report_open_error};
 use super::{Driver, Runtime, course};
 use crate::features::compare::OptionsError;
 use crate::features::sidebar::imported_run::Origin;
@@ -43,12 +42,12 @@ impl Runtime {
     /// which keeps its tables out of the first visit.
     pub(crate) fn open_file(&self, bytes: &[u8]) {
         if bytes.len() > input::MAX_BYTES {
-            return report_open_error(self, sentence(&InputError::TooLong.to_string()));
+            return self.report_not_opened(sentence(&InputError::TooLong.to_string()));
         }
         if let Ok(text) = str::from_utf8(bytes) {
             return self.open_text(text);
         }
-        let Some(ticket) = self.with(|driver| driver.controller.begin_opening()) else { return };
+        let Some(ticket) = self.with(|driver| driver.controller.cancel_loading()) else { return };
         self.update(|controller| controller.screen.notice = Some(DECODING.into()));
         let (runtime, bytes) = (self.clone(), bytes.to_vec());
         spawn_local(async move {
@@ -65,7 +64,7 @@ impl Runtime {
                         runtime.update(|controller| controller.show_notice(&sentence));
                     }
                 }
-                Err(why) => report_open_error(&runtime, format!("{NO_DECODER} {why}")),
+                Err(why) => runtime.report_not_opened(format!("{NO_DECODER} {why}")),
             }
         });
     }
@@ -74,10 +73,14 @@ impl Runtime {
         match input::document(text) {
             Ok(text) => self.send(Command::Import(text)),
             Err(_) if address::needs_grading(text) => {
-                report_open_error(self, HOMEWORK_FILE.to_owned());
+                self.report_not_opened(HOMEWORK_FILE.to_owned());
             }
-            Err(error) => report_open_error(self, sentence(&error.to_string())),
+            Err(error) => self.report_not_opened(sentence(&error.to_string())),
         }
+    }
+
+    fn report_not_opened(&self, why: String) {
+        self.update(|controller| controller.report_not_opened(why));
     }
 
     /// Returns whether a load may still show its result.
@@ -127,14 +130,18 @@ async fn open_link(
                 course::open_text(runtime, &text, origin, start, ticket).await
             }
             (_, Start::Solution(..)) => return Err(SubmissionError::NoChallenge.into()),
-            (text, _) => open_compared(runtime, &text, Origin::Link, compared),
+            (text, _) => {
+                _ = runtime.update(|controller| {
+                    controller.open_run(&text, OpenMode::Import(Origin::Link), compared)
+                })
+            }
         },
         Link::Example(name) => {
             let example = Example::find(&name).ok_or(OptionsError::Example(quote(&name)))?;
             runtime.send(Command::Compare(CompareCommand::Run(Some(example))));
             runtime.send(Command::Compare(CompareCommand::Settings(settings)));
         }
-        Link::Homework(_) => report_open_error(runtime, HOMEWORK_FILE.to_owned()),
+        Link::Homework(_) => runtime.report_not_opened(HOMEWORK_FILE.to_owned()),
         Link::Lab(exercise) => runtime.send(Command::Lab(Some(exercise.into()))),
     }
     Ok(())
@@ -150,12 +157,12 @@ impl Driver {
     }
 
     fn open_link(&mut self, link: Link, options: LinkOptions, runtime: &Runtime) {
-        let (runtime, ticket) = (runtime.clone(), self.controller.begin_opening());
+        let (runtime, ticket) = (runtime.clone(), self.controller.cancel_loading());
         spawn_local(async move {
             if let Err(why) = open_link(&runtime, link, options, ticket).await
                 && runtime.is_wanted(ticket)
             {
-                report_open_error(&runtime, format!("The link cannot be read: {why}."));
+                runtime.report_not_opened(format!("The link cannot be read: {why}."));
             }
         });
     }
@@ -168,8 +175,7 @@ impl Driver {
             }
             _ if is_payment_file(text) => self.controller.open_payments(text),
             Kind::Scenario => self.controller.begin_scenario(text, 0),
-            // `open_run` reports its own errors, so the callback for its result has nothing to do.
-            Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),
+            Kind::Run => _ = self.controller.open_run(text, OpenMode::Import(Origin::File), None),
             Kind::Bank => {
                 let command = SessionCommand::Banks(BanksCommand::Import(text.to_owned()));
                 self.controller.execute_in_session(command);

@@ -23,8 +23,8 @@ mod gate;
 mod handover;
 mod homework;
 mod import;
+mod loading;
 mod navigation;
-mod open_run;
 mod platform;
 mod reload;
 mod render;
@@ -34,7 +34,6 @@ mod share;
 mod storage;
 pub mod worker;
 
-pub(crate) use open_run::open_run;
 pub use storage::prepare;
 
 use super::controller::{Controller, Effect, PageModel, Start};
@@ -46,6 +45,7 @@ use crate::platform::address::Display;
 use crate::platform::listener::Listener;
 use crate::platform::{browser, crash_journal};
 use gloo_render::{AnimationFrame, request_animation_frame};
+use gloo_timers::callback::Timeout;
 use raftbank_sim::trace::EventId;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -66,6 +66,8 @@ pub(crate) struct Driver {
     pub(crate) controller: Controller,
     /// The requested animation frame, if any.
     frame: Option<AnimationFrame>,
+    /// The timer for the next slice of a load, if any.
+    load_timer: Option<Timeout>,
     diagram: LiveDiagram,
     /// The diagram of the compared branch.
     other_diagram: LiveDiagram,
@@ -104,6 +106,7 @@ impl Runtime {
         let driver = Driver {
             controller: Controller::new(session, display, Box::new(platform::Browser)),
             frame: None,
+            load_timer: None,
             diagram: LiveDiagram::new(DIAGRAM_ID),
             other_diagram: LiveDiagram::new(OTHER_DIAGRAM_ID),
             painted_up_to: EventId(0),
@@ -198,6 +201,7 @@ impl Runtime {
             driver.dispatch(command, self);
         }
         driver.guard_unloading(self);
+        driver.request_load(self);
         self.request_frame(driver);
     }
 
@@ -239,10 +243,6 @@ impl Driver {
                 Effect::ShowDisplay => self.show_display(),
                 Effect::ClearLink => self.clear_link(),
                 Effect::RequestPersistence => browser::request_persistence(),
-                Effect::Replay(load) => {
-                    let runtime = runtime.clone();
-                    spawn_local(async move { drop(open_run::complete(&runtime, *load).await) });
-                }
                 Effect::PackHomework(json) => homework::pack(runtime.clone(), json),
                 Effect::PrefetchLessons => course::prefetch_lessons(),
                 Effect::FetchLesson { name, step, ticket } => {

@@ -6,7 +6,7 @@
 //! The disks also lack the list of *Your attacks*, the faults that the visitor has caused. That is in
 //! `sessionStorage`, so a new visit begins a new list.
 
-use super::{Driver, Runtime, open_run};
+use super::{Driver, Runtime};
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::recovery::{self, Faults};
 use crate::legacy;
@@ -36,7 +36,8 @@ impl Driver {
         let route = self.controller.start_at(&address, browser::entry_id().map(RunId));
         let route = self.earlier_screen(&route, &address).map_or(route, Route::Kept);
         if let Some(run) = crash_journal::take_saved_run() {
-            return open_run(runtime, &run, OpenMode::Import(Origin::Bug), |_| {});
+            self.controller.open_run(&run, OpenMode::Import(Origin::Bug), None);
+            return;
         }
         if matches!(route, Route::Run | Route::Tool(_)) {
             self.report_recovery();

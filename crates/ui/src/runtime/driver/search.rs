@@ -1,7 +1,7 @@
 //! Runs *Find a failure*, the random search for a run that violates an invariant, in a Web Worker,
 //! and replays the run that the worker finds.
 
-use super::open_run::in_slices;
+use super::loading::in_slices;
 use super::{Driver, Runtime};
 use crate::features::search::{Message, Status, retry};
 use crate::model::command::SearchTab;

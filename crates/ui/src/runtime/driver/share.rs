@@ -3,7 +3,7 @@
 //! Before export, the run is replayed in slices to compute its seal (the replay checksum). The link
 //! is rebuilt whenever the user acts or seeks to another moment.
 
-use super::open_run::in_slices;
+use super::loading::in_slices;
 use super::{Driver, Runtime};
 use crate::features::compare::CompareOptions;
 use crate::features::share::lesson::LessonShare;

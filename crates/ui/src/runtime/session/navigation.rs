@@ -80,6 +80,11 @@ impl Session {
         self.navigation.load
     }
 
+    /// Returns the ticket of the load that began last.
+    pub(crate) fn load_ticket(&self) -> LoadTicket {
+        self.navigation.load
+    }
+
     /// Returns whether a load may still show its result.
     pub(crate) fn is_wanted(&self, ticket: LoadTicket) -> bool {
         ticket == self.navigation.load

@@ -5,6 +5,7 @@ use crate::features::lesson::page::StepPage;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::Command;
+use crate::model::render_schedule::BLOCKING_MS;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::platform::work::WorkStore;
@@ -90,8 +91,12 @@ impl Controller {
         }
     }
 
-    /// Runs an animation frame, `ms` of real time after the last one.
+    /// Runs an animation frame, `ms` of real time after the last one. The driver's timer for a load
+    /// comes before it, unless it waits for a paint.
     pub(super) fn frame(&mut self, ms: f64) {
+        if !self.screen.needs_paint {
+            self.continue_loading(BLOCKING_MS);
+        }
         self.advance_frame(self.clock.last_frame.unwrap_or_default() + ms);
         self.refresh();
     }
@@ -105,7 +110,7 @@ impl Controller {
     /// Runs frames until the run is paused and nothing is loading.
     pub(super) fn watch(&mut self) {
         for _ in 0..FRAMES_MAX {
-            if !self.is_playing() && self.lessons.loading.is_none() {
+            if !self.is_playing() && !self.is_loading() {
                 return;
             }
             self.frame(50.0);

@@ -8,7 +8,7 @@ use crate::model::command::{Command, RunId};
 use crate::platform::address::{Display, LinkTarget};
 use crate::runtime::controller::{Controller, Effect, Sidebar};
 use crate::runtime::session::tests::browser::{Site, small_config};
-use crate::runtime::session::{Load, OpenMode, Output, Route};
+use crate::runtime::session::{OpenMode, Output, Route};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Config, Run, World};
 use std::cell::RefCell;
@@ -136,7 +136,7 @@ impl Tab {
             // On another branch, a plan waits for the visitor to return.
             let has_plan = run.branches.is_viewing_live() && run.attacks.is_preparing();
             let is_busy = has_plan || plays_step || (can_commit && is_awaited);
-            if !is_busy || !self.controller.needs_frame() {
+            if !is_busy || !(self.controller.needs_frame() || self.controller.is_loading()) {
                 return;
             }
         }
@@ -245,13 +245,9 @@ impl Tab {
     fn drive(&mut self) {
         self.controller.session.update_entry();
         while let Some(effect) = self.controller.effects.pop_front() {
-            match effect {
-                Effect::Replay(load) => self.replay(*load),
-                Effect::FetchLesson { name, step, .. } => {
-                    self.has_opened_lesson = true;
-                    self.controller.open_lesson(name, step);
-                }
-                _ => {}
+            if let Effect::FetchLesson { name, step, .. } = effect {
+                self.has_opened_lesson = true;
+                self.controller.open_lesson(name, step);
             }
         }
         for output in self.controller.switch(|session| self.site.settle(session)) {
@@ -267,14 +263,10 @@ impl Tab {
     }
 
     pub(super) fn import(&mut self, run: &str, origin: Origin) {
-        let load =
-            self.controller.session.load(Run::from_json(run).unwrap(), OpenMode::Import(origin));
-        self.replay(load.unwrap());
-    }
-
-    fn replay(&mut self, mut load: Load) {
-        while load.advance().unwrap().is_some() {}
-        self.controller.switch(|session| session.show_loaded(load)).unwrap();
+        let ticket = self.controller.open_run(run, OpenMode::Import(origin), None);
+        if let Some(Err(error)) = self.controller.load_outcome(ticket) {
+            panic!("{error}");
+        }
     }
 
     pub(super) fn view(&self) -> View {

@@ -187,7 +187,7 @@ fn the_last_students_lesson_cancels_nothing_that_the_next_one_opens() {
     for address in ["#lesson=who_may_lead", "#run=1.abc"] {
         let mut tab = ben_over_adas_lesson();
         tab.follow_address(address, None);
-        let ticket = tab.begin_opening();
+        let ticket = tab.cancel_loading();
         tab.refresh();
         assert!(tab.session.is_wanted(ticket), "{address}");
         assert!(tab.lesson().is_none(), "nothing can be answered in Ada's lesson meanwhile");

@@ -85,6 +85,8 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("watching a file of payments", PAID, &[DROP_PAYMENTS, Press("Watch it from the start")]),
     flow("a slow file of payments", PAID, &[Slowly(&DROP_PAYMENTS), Wait(2), Press("Watch it from the start")]),
     flow("cancelling a file of payments", PAID, &[Slowly(&DROP_PAYMENTS), Press("Cancel"), PAY, Settle]),
+    flow("a slow link", PAID, &[Slowly(&OpenLink), Wait(2), Press("Watch")]),
+    flow("cancelling a link", PAID, &[Slowly(&OpenLink), Key("Escape"), PAY, Settle]),
     flow("a slow lesson", PAID, &[Slowly(&QUESTION), Wait(2), Press("Answer 1")]),
     flow("cancelling a lesson", PAID, &[Slowly(&QUESTION), Press("Cancel"), PAY, Settle]),
     flow("asking below the list of keys", PAID, &[Press("Crash the leader"), Key("?"), Key("y"), Key("y"), Key("Escape"), Key("Escape")]),
