@@ -52,9 +52,11 @@ pub(crate) fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>
         if !shortcuts_enabled() && key != "Escape" {
             return;
         }
-        if let Some(answer) = runtime.with(|driver| driver.controller.answer_for(press)).flatten() {
+        if let Some(command) =
+            runtime.with(|driver| driver.controller.command_for_any_focus(press)).flatten()
+        {
             event.prevent_default();
-            return runtime.send(answer);
+            return runtime.send(command);
         }
         let found = shortcuts::find(press, focus_of(&event), browser::is_presenting());
         let Some((shortcut, server)) = found else { return };
@@ -135,6 +137,9 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     // shortcuts are off there.
     if within(FIELDS) || browser::element_exists("dialog[open], .tool-top, .race") {
         Focus::Field
+    } else if within(".projector") {
+        // A slide says that Space pauses, so its controls take only Enter.
+        Focus::Nothing
     } else if within("button, a, summary, input:not([type=range]), [tabindex]") {
         Focus::Control
     } else {

@@ -206,9 +206,9 @@ pub(crate) fn is_presenting() -> bool {
     Display::of(&address()) == Display::Lecture
 }
 
-/// Whether a key leads to another slide, so that the focused element must leave it alone.
-pub(crate) fn turns_slides(key: &str) -> bool {
-    matches!(key, "ArrowLeft" | "ArrowRight") && is_presenting()
+/// Whether a key turns or pauses the slides, so that the focused element must leave it alone.
+pub(crate) fn is_presenters_key(key: &str) -> bool {
+    matches!(key, "ArrowLeft" | "ArrowRight" | " ") && is_presenting()
 }
 
 /// Returns the number of workspace views that fit side by side.

@@ -173,3 +173,25 @@ pub(crate) async fn a_lesson_leads_to_the_change_of_its_rule(page: &Page) {
     page.run("history.back()", vec![]).await;
     page.sidebar().shows("Old blocks do not count").await;
 }
+
+pub(crate) async fn escape_closes_one_thing_in_change_raft(page: &Page) {
+    let escape = async || page.type_keys(&char::from(Key::Escape).to_string()).await;
+    let (guide, link) =
+        (page.region("Guide to the script"), page.text_field("Link to this change"));
+    open(page, "change").await;
+    page.button("Guide").click().await;
+    page.button("Share").click().await;
+    link.click().await;
+    escape().await;
+    page.wait_until("the link's box closes", async || !link.exists().await).await;
+
+    // In the editor, Escape only lets Tab leave.
+    page.text_field("The script").click().await;
+    escape().await;
+    page.settle().await;
+    assert!(guide.exists().await);
+    page.button("Guide").click().await;
+    escape().await;
+    page.wait_until("the guide closes", async || !guide.exists().await).await;
+    assert!(page.text_field("The script").exists().await);
+}

@@ -124,6 +124,22 @@ pub(crate) async fn one_key_returns_from_a_press_to_the_slide(page: &Page) {
     page.sidebar().shows("Who writes the payment into a block?").await;
 }
 
+pub(crate) async fn space_plays_and_pauses_wherever_the_focus_is(page: &Page) {
+    present(page, "lesson=terms&step=2").await;
+    page.run("document.querySelector('[data-server=S1]').focus()", vec![]).await;
+    press(page, Key::Enter).await;
+    page.find("menuitem", "Crash S1").appears().await;
+    press(page, Key::Enter).await;
+    page.button("Server S1, crashed").appears().await;
+    for (before, after) in [("pause", "play"), ("play", "pause")] {
+        page.main().shows(&format!("Space {before}")).await;
+        page.type_keys(" ").await;
+        page.main().shows(&format!("Space {after}")).await;
+        assert!(!page.find("menu", "Actions for S1").exists().await);
+    }
+    assert!(page.button("Server S1, crashed").exists().await);
+}
+
 pub(crate) async fn the_lab_is_presented_between_two_lessons(page: &Page) {
     present(page, "lesson=repairing_a_chain").await;
     page.button("Learn").click().await;

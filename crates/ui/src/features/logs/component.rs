@@ -39,7 +39,8 @@ pub fn LogRowsView(Props { logs, send }: &Props) -> Html {
     let onkeydown = send.as_ref().map(|send| {
         on((logs.clone(), send.clone()), |(logs, send), event: KeyboardEvent| {
             let key = event.key();
-            if let Some(block) = logs.after_key(&key).filter(|_| !browser::turns_slides(&key)) {
+            if let Some(block) = logs.after_key(&key).filter(|_| !browser::is_presenters_key(&key))
+            {
                 event.prevent_default();
                 send.emit(Command::Select(Some(block)));
             }

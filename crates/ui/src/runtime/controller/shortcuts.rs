@@ -64,8 +64,12 @@ impl Controller {
         })
     }
 
-    /// Returns the command for the number of an option on the projector, until the question is answered.
-    pub(crate) fn answer_for(&self, press: Press) -> Option<Command> {
+    /// Returns the command for a key that works wherever the focus is: Escape while Share or the menu
+    /// lies over a tool, and the number of an option until the projector's question is answered.
+    pub(crate) fn command_for_any_focus(&self, press: Press) -> Option<Command> {
+        if press.key == "Escape" && self.navigation.tool.is_some() {
+            return self.layers().panel().map(|_| Command::Show(None));
+        }
         let option = press.option()?;
         let is_offered = option < self.projected_options()? && self.is_asking();
         let answer = Command::Lesson(LessonCommand::Answer(option));

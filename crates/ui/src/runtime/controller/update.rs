@@ -58,7 +58,8 @@ impl Controller {
         let has_card = self.layers().has(Level::Selection) || self.layers().has(Level::Why);
         match (subject, narration) {
             (Subject::Guide, _) => Some(self.guide_page()?.explanation),
-            (Subject::Narration, Narration::Bank(_)) if !self.is_playing() => {
+            // Compare shows no decision, but a screen reader hears what a step has led to.
+            (Subject::Narration | Subject::Compare, Narration::Bank(_)) if !self.is_playing() => {
                 Some(self.decision_list().current?.explanation)
             }
             (Subject::Narration, _) if !has_card => Some(narration.step()?.explanation.clone()),

@@ -8,17 +8,14 @@ use yew::prelude::*;
 
 type Link = html::Scope<ChangePage>;
 
-/// The ids of the menu's button and of its list. Each gets the focus in turn, so that Escape works.
+/// The ids of the menu's button and of its list. Each gets the focus in turn.
 pub(super) const BUTTON: &str = "change-menu-button";
 pub(super) const LIST: &str = "change-menu";
 
 pub(super) fn view(page: &ChangePage, link: &Link) -> Html {
     let is_open = page.is_menu_open;
-    let on_key = link.batch_callback(move |event: KeyboardEvent| {
-        (is_open && event.key() == "Escape").then_some(Message::Menu(false))
-    });
     html! {
-        <div class="suggested" onkeydown={on_key}>
+        <div class="suggested">
             <button id={BUTTON} class="button" aria-expanded={is_open.to_string()} onclick={link.callback(move |_| Message::Menu(!is_open))}>{ "Suggested changes" }</button>
             if is_open {
                 <div class="shade" onclick={link.callback(|_| Message::Menu(false))}></div>

@@ -17,6 +17,7 @@ use gloo_timers::callback::Timeout;
 use raftbank_change::FIGURE_2;
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::browser::{self, BrowserStore};
+use raftbank_ui::platform::listener::{Listener, listen};
 use raftbank_ui::platform::worker::Worker;
 use raftbank_ui::widgets::press::on;
 use std::cell::RefCell;
@@ -77,6 +78,7 @@ pub(crate) struct ChangePage {
     fragment: Rc<str>,
     /// The fragments that were sent to the page, and haven't come back as a prop yet.
     sent: Vec<Rc<str>>,
+    escape_listener: Option<Listener>,
 }
 
 /// An input to the page. `Open` first asks for a prediction unless the script `is_own`.
@@ -97,6 +99,7 @@ pub(crate) enum Message {
     Copy,
     Copied(bool),
     CloseLink,
+    Escape { is_in_guide: bool },
 }
 
 impl Component for ChangePage {
@@ -110,6 +113,8 @@ impl Component for ChangePage {
     }
 
     fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
+        self.shows_link &= context.props().is_sharing || !before.is_sharing;
+
         // A fragment that this component sent is only an echo. Any other new one opens a script.
         let fragment = &context.props().fragment;
         if let Some(position) = self.sent.iter().position(|sent| sent == fragment) {
@@ -188,6 +193,15 @@ impl Component for ChangePage {
                 browser::copy(self.link(), move |done| link.send_message(Message::Copied(done)));
             }
             Message::Copied(done) => self.copied = Some(done),
+            Message::Escape { is_in_guide } => {
+                let close = match (self.is_menu_open, self.shows_link, self.shows_guide) {
+                    (true, ..) => Message::Menu(false),
+                    (_, true, _) if !is_in_guide => Message::CloseLink,
+                    (.., true) => Message::Guide(false),
+                    _ => return false,
+                };
+                return Component::update(self, context, close);
+            }
             Message::CloseLink => {
                 self.shows_link = false;
                 context.props().send.emit(ToolRequest::CloseShare);
@@ -205,7 +219,9 @@ impl Component for ChangePage {
         true
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+    fn rendered(&mut self, context: &Context<Self>, _: bool) {
+        self.escape_listener.get_or_insert_with(|| watch_escape(context.link().clone()));
+
         // The button that was pressed is gone, or the page has taken the focus from it.
         match self.next_focus.take() {
             Some(guide::HEADING) => guide::reveal(),
@@ -264,6 +280,17 @@ impl Component for ChangePage {
     }
 }
 
+/// Listens for Escape wherever the focus is, except in the editor, which it only lets Tab leave.
+fn watch_escape(link: html::Scope<ChangePage>) -> Listener {
+    listen("keydown", move |event| {
+        let is_escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|key| key.key() == "Escape");
+        let is_in = |selector| browser::closest(&event, selector).is_some();
+        if is_escape && !event.default_prevented() && !is_in("textarea") {
+            link.send_message(Message::Escape { is_in_guide: is_in(".guide") });
+        }
+    })
+}
+
 impl ChangePage {
     /// Opens what an address names, without starting a search.
     fn new(fragment: &str, drafts: SharedDrafts) -> Self {
@@ -286,6 +313,7 @@ impl ChangePage {
             reveal: None,
             next_focus: Some(HEADLINE),
             sent: Vec::new(),
+            escape_listener: None,
         }
     }
 

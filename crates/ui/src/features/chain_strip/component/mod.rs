@@ -10,6 +10,7 @@ use crate::model::command::Command;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::heights::Position;
+use crate::platform::browser;
 use crate::widgets::entry::term_tint;
 use crate::widgets::press::{on, press};
 use raftbank_bank::base::{Index, ServerId};
@@ -205,7 +206,8 @@ fn block(block: &BlockCard, place: Place, send: &Callback<Command>) -> Html {
     let open = if has_field { None } else { block.holder.map(begin) };
     let onkeydown = open.clone().map(|open| {
         on(send.clone(), move |send, event: KeyboardEvent| {
-            if event.key() == "Enter" || event.key() == " " {
+            let key = event.key();
+            if matches!(&*key, "Enter" | " ") && !browser::is_presenters_key(&key) {
                 event.prevent_default();
                 event.stop_propagation();
                 send.emit(open.clone());

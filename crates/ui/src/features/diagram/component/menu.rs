@@ -86,7 +86,7 @@ fn handle_key(event: &KeyboardEvent, server: ServerId, send: &Callback<Command>)
     let entry = browser::closest(event, "[role=menuitem]");
     let (first, last) = (entries.first_element_child(), entries.last_element_child());
     let next = match event.key().as_str() {
-        key if browser::turns_slides(key) => return,
+        key if browser::is_presenters_key(key) => return,
         "ArrowDown" => entry.as_ref().and_then(Element::next_element_sibling).or(first),
         "ArrowUp" => entry.as_ref().and_then(Element::previous_element_sibling).or(last),
         "Home" => first,

@@ -249,7 +249,8 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
-    let key = Some(event.key()).filter(|key| event.shift_key() || !browser::turns_slides(key))?;
+    let key =
+        Some(event.key()).filter(|key| event.shift_key() || !browser::is_presenters_key(key))?;
     let server = named::<ServerId>(event, "data-server");
     if key == "Enter" || key == " " {
         return server.map(|server| Command::ServerMenu(ServerMenuCommand::Open(server)));

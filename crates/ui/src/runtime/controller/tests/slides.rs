@@ -70,7 +70,7 @@ fn press_key(controller: &mut Controller, key: &str) {
     let press = Press { key, ctrl: false, alt: false, meta: false, held: false };
     let shortcut = shortcuts::find(press, Focus::Nothing, true);
     let shortcut = shortcut.map(|(shortcut, server)| Command::Shortcut(shortcut, server));
-    if let Some(command) = controller.answer_for(press).or(shortcut) {
+    if let Some(command) = controller.command_for_any_focus(press).or(shortcut) {
         controller.send(command);
     }
 }
