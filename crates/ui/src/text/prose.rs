@@ -1,6 +1,6 @@
 //! Phrases for the sidebar's sentences: spelled-out numbers, quorums, blocks and times.
 
-use crate::text::time::format_time;
+use crate::text::time::format_time_and_unit;
 use raftbank_bank::base::{Index, Membership, ServerId, Time, majority};
 use raftbank_text::{plural, thousands};
 
@@ -46,10 +46,10 @@ pub(crate) fn block(index: Index) -> String {
 
 /// Formats a time without trailing zeros: `1.9 s`, `2.418 s`.
 pub(crate) fn short_time(time: Time) -> String {
-    let text = format_time(time);
-    let short =
-        text.strip_suffix(" s").map(|seconds| seconds.trim_end_matches('0').trim_end_matches('.'));
-    short.map_or_else(|| text.replace(' ', "\u{a0}"), |short| format!("{short}{NBSP}s"))
+    match format_time_and_unit(time) {
+        (seconds, "s") => format!("{}{NBSP}s", seconds.trim_end_matches('0').trim_end_matches('.')),
+        (number, unit) => format!("{number}{NBSP}{unit}"),
+    }
 }
 
 /// Names up to three servers, and counts more: `S1 and S2`, `four servers`.
@@ -61,11 +61,11 @@ pub(crate) fn names(servers: &[ServerId]) -> String {
 }
 
 /// Writes `the only server`, `both servers` or `all five servers`.
-pub(crate) fn all_servers(count: usize) -> String {
+pub(crate) fn all_of(count: usize, noun: &str) -> String {
     match count {
-        1 => "the only server".to_owned(),
-        2 => "both servers".to_owned(),
-        _ => format!("all {}", count_in_words(count, "server")),
+        1 => format!("the only {noun}"),
+        2 => format!("both {noun}s"),
+        _ => format!("all {}", count_in_words(count, noun)),
     }
 }
 

@@ -1,25 +1,23 @@
 //! Formats virtual time. All parts of the page use these functions, so that times look alike.
 
 use raftbank_bank::base::Time;
-use raftbank_text::time::seconds;
 
 /// Formats a time in a suitable unit: `0.412 s`, `12.050 s`, `3:05.2 min`.
 pub fn format_time(now: Time) -> String {
-    let ms = now.0 / 1000;
-    match ms {
-        0..60_000 => seconds(now.0, 3),
-        60_000..3_600_000 => {
-            format!("{}:{:02}.{:01} min", ms / 60_000, ms / 1000 % 60, ms / 100 % 10)
-        }
-        _ => format!("{}:{:02}:{:02} h", ms / 3_600_000, ms / 60_000 % 60, ms / 1000 % 60),
-    }
+    let (number, unit) = format_time_and_unit(now);
+    format!("{number} {unit}")
 }
 
 /// Like [`format_time`], but returns the number and the unit separately.
 pub(crate) fn format_time_and_unit(now: Time) -> (String, &'static str) {
-    let text = format_time(now);
-    let unit = ["min", "h"].into_iter().find(|unit| text.ends_with(unit)).unwrap_or("s");
-    (text.trim_end_matches(unit).trim_end().to_owned(), unit)
+    let ms = now.0 / 1000;
+    match ms {
+        0..60_000 => (format!("{}.{:03}", ms / 1000, ms % 1000), "s"),
+        60_000..3_600_000 => {
+            (format!("{}:{:02}.{:01}", ms / 60_000, ms / 1000 % 60, ms / 100 % 10), "min")
+        }
+        _ => (format!("{}:{:02}:{:02}", ms / 3_600_000, ms / 60_000 % 60, ms / 1000 % 60), "h"),
+    }
 }
 
 /// Formats a time to the millisecond, however large it is. A coarser time would not tell events
@@ -34,7 +32,10 @@ pub(crate) fn format_exact(at: Time) -> String {
 
 /// Like [`format_exact`], but omits the unit if it is seconds: `2.418`.
 pub(crate) fn format_seconds(at: Time) -> String {
-    format_exact(at).trim_end_matches(" s").to_owned()
+    match format_time_and_unit(at) {
+        (seconds, "s") => seconds,
+        _ => format_exact(at),
+    }
 }
 
 /// Gives a time from [`format_seconds`] its unit back, where it has lost that.

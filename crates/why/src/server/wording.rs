@@ -51,8 +51,9 @@ impl ServerStatus {
     /// Returns captions for the server's role, longest first, so that the caller can take the first
     /// that fits. A voting follower and a server that is down have none.
     ///
-    /// A leader's caption counts its supporters if it is blocked or if `is_partitioned`.
-    pub fn role_captions(&self, is_partitioned: bool) -> Vec<String> {
+    /// A leader's caption counts its supporters if it is blocked or if `is_partitioned`, after a
+    /// `verb` such as `reaches`.
+    pub fn role_captions(&self, is_partitioned: bool, verb: &str) -> Vec<String> {
         // There is one share for each set of voters: two during a membership change (joint
         // consensus), and none if the tally is unknown.
         let shares = self.tally.as_ref().map_or_default(Tally::shares);
@@ -76,8 +77,8 @@ impl ServerStatus {
             }
             (_, [share]) => {
                 let count = format!("{} of {}", share.counted, share.voters);
-                let long = format!("leader, reaches {count}");
-                owned(&[&long, &format!("reaches {count}"), &count, "leader"])
+                let long = format!("leader, {verb} {count}");
+                owned(&[&long, &format!("{verb} {count}"), &count, "leader"])
             }
             _ => owned(&["leader, needs two majorities", "two majorities", "leader"]),
         }

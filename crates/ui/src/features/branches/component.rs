@@ -1,7 +1,7 @@
 //! Renders a comparison of two branches: both diagrams, and the table of differences in the
 //! sidebar.
 
-use super::{Comparison, short};
+use super::Comparison;
 use crate::features::diagram::component::other_diagram;
 use crate::features::workspace::component::request::summary;
 use crate::model::command::{Command, Travel};
@@ -43,7 +43,7 @@ pub(crate) fn differences(comparison: &Comparison, send: &Callback<Command>) -> 
             <h1 class="headline">{ &comparison.text }</h1>
             if !comparison.rows.is_empty() {
                 <table class="differ">
-                    <thead><tr><th scope="col">{ "What differs" }</th><>{ for comparison.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</></tr></thead>
+                    <thead><tr><th scope="col">{ "What differs" }</th><>{ for comparison.short_names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</></tr></thead>
                     <tbody>
                         { for comparison.rows.iter().map(|row| html! {
                             <tr key={row.label.clone()}><th scope="row">{ &row.label }</th><>{ for row.values.iter().zip(&row.requests).map(cell) }</></tr>

@@ -11,6 +11,7 @@ mod tests;
 
 use crate::features::logs::role;
 use crate::model::queries;
+use crate::model::queries::action_text::{self, branch_name};
 use crate::model::standing::BankChain;
 use crate::model::workspace::requests::{RequestSummary, pending, refused_requests};
 use raftbank_bank::base::{Index, Span, Time};
@@ -25,6 +26,8 @@ const LEADERLESS_MIN: Span = Span::ms(10);
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Comparison {
     pub branches: [(BranchId, String); 2],
+    /// The headings of the table's two columns.
+    pub short_names: [String; 2],
     /// Index in `branches` of the viewed branch.
     pub viewed: usize,
     /// A summary of the differences, in a sentence or two.
@@ -51,7 +54,7 @@ impl Comparison {
         let text =
             if rows.is_empty() { "Nothing differs yet.".to_owned() } else { summarize(pair) };
         let names = pair.map(|branch| (branch.id(), branch.name().to_owned()));
-        Some(Self { branches: names, viewed, text, rows })
+        Some(Self { branches: names, short_names: pair.map(short_name), viewed, text, rows })
     }
 }
 
@@ -62,7 +65,7 @@ fn summarize(pair: [&Branch; 2]) -> String {
     let forked_from =
         |branch: &Branch, from: &Branch| branch.fork().is_some_and(|fork| fork.parent == from.id());
     let (new, old) = if forked_from(one, other) { (one, other) } else { (other, one) };
-    let name = short(new.name());
+    let name = short_name(new);
     let since = new.fork().map_or(Time::ZERO, |fork| fork.at);
     let pause = without_leader(new, since).0.saturating_sub(without_leader(old, since).0);
     // These are the two committed heights. The match below takes their difference.
@@ -88,9 +91,16 @@ fn summarize(pair: [&Branch; 2]) -> String {
     format!("In “{name}”, the bank had no leader for {ms}\u{a0}ms{longer}. {chain}")
 }
 
-/// Strips the fork time from a branch's name.
-pub(crate) fn short(name: &str) -> &str {
-    name.split(" at ").next().unwrap_or(name)
+/// Returns a branch's name. One that is named after its first action leaves the time out.
+fn short_name(branch: &Branch) -> String {
+    let fork_turn = branch.fork().map(|fork| fork.turn);
+    let mut actions = (0..).zip(branch.history().tip().world().actions());
+    match actions.find(|(before, next)| Some(before + next.after_steps) == fork_turn) {
+        Some((_, first)) if branch.name() == branch_name(&first.action, first.at) => {
+            action_text::name(&first.action)
+        }
+        _ => branch.name().to_owned(),
+    }
 }
 
 /// Returns a branch's total time without a leader, from `since` to the displayed moment.

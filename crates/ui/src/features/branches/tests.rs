@@ -68,3 +68,18 @@ fn the_summary_reports_time_without_a_leader() {
     ]
     .assert_eq(&comparison.text);
 }
+
+#[test]
+fn only_a_name_that_the_page_has_given_loses_its_time() {
+    let mut bank = bank();
+    bank.look_at(bank.live().id(), Time(1_500_000));
+    act(&mut bank, "crash S2");
+    advance(&mut bank, 100);
+    let (mut branches, branch) = ((*bank).clone(), bank.viewed().id());
+    for (name, short) in
+        [("S2 crashes at 1.5 s", "S2 crashes"), ("Two leaders at once", "Two leaders at once")]
+    {
+        branches.rename(branch, name).unwrap();
+        assert_eq!(super::short_name(branches.viewed()), short);
+    }
+}

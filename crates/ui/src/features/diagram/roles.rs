@@ -37,18 +37,18 @@ pub(super) fn role_caption(
     if activity.is_leader() {
         status.tally = status.tally.and(view.reach(status.id));
     }
-    let mut forms = status.role_captions(is_partitioned);
+
+    // The count is of the links that work both ways. "Reaches" would deny that the others hear it.
+    let verb = match view.contacts(status.id).filter(|all| !all.unheard().is_empty()) {
+        None => "reaches",
+        Some(all) if all.heard.counted.is_subset(&all.listeners.counted) => "hears",
+        Some(_) => "talks with",
+    };
+    let mut forms = status.role_captions(is_partitioned, verb);
     if activity.is_leader()
         && let Some(shares) = status.tally.as_ref().and_then(joint_shares)
     {
-        forms.splice(..forms.len() - 1, [format!("reaches {shares}"), shares]);
-    }
-
-    // The count is of the links that work both ways. "Reaches" would deny that the others hear it.
-    if let Some(contacts) = view.contacts(status.id).filter(|all| !all.unheard().is_empty()) {
-        let is_heard_by_all = contacts.heard.counted.is_subset(&contacts.listeners.counted);
-        let verb = if is_heard_by_all { "hears" } else { "talks with" };
-        forms.iter_mut().for_each(|form| *form = form.replace("reaches", verb));
+        forms.splice(..forms.len() - 1, [format!("{verb} {shares}"), shares]);
     }
     (!forms.is_empty()).then(|| CaptionText::new(tone, forms))
 }

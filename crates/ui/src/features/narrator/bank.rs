@@ -23,6 +23,8 @@ use std::rc::Rc;
 pub(crate) struct BankState {
     pub title: Title,
     pub headline: String,
+    /// The position in `headline` at which its second sentence begins.
+    pub second_line: usize,
     pub why: Why,
     /// The report of what the bank has recovered.
     pub news: Option<String>,
@@ -53,9 +55,11 @@ impl BankState {
         let return_to_bank = input
             .return_to_bank()
             .filter(|_| has_stopped || matches!(headline.leadership, Claim::TooDamaged(_)));
+        let lines = headline.lines(input.looks_back.then(|| world.now()));
         let mut state = Self {
             title: Title::new(Tone::Live, ""),
-            headline: if input.looks_back { headline.at(world.now()) } else { headline.now() },
+            headline: lines.concat(),
+            second_line: lines[0].len(),
             why: Why::of(&headline, input),
             // The report of the recovery goes away with the run's first action.
             news: recovery.filter(|_| world.actions().is_empty()).map(str::to_owned),

@@ -1,6 +1,6 @@
 //! The Yew component that renders a [`Narration`].
 
-use super::{Narration, Why};
+use super::{BankState, Narration};
 use crate::features::decisions::DecisionList;
 use crate::features::decisions::component as decision;
 use crate::features::lesson::component as lesson;
@@ -81,7 +81,7 @@ pub(crate) fn NarrationView(props: &Props) -> Html {
                 <p class="standing">{ headline }{ " " }{ why_button(false, send) }</p>
                 { decision::current(current, send) }
             } else if let Narration::Bank(bank) = &**narration {
-                { headline_with_why(headline, &bank.why, bank.news.as_deref(), send) }
+                { headline_with_why(bank, send) }
             } else if let Some(step) = narration.step() {
                 { component::explained(&step.explanation) }
             } else {
@@ -126,13 +126,9 @@ fn why_button(is_open: bool, send: &Callback<Command>) -> Html {
 }
 
 /// Renders the sentence about the cluster, with the answer to its "Why?" or else the news below it.
-pub(crate) fn headline_with_why(
-    text: &str,
-    why: &Why,
-    news: Option<&str>,
-    send: &Callback<Command>,
-) -> Html {
-    let (first, second) = text.split_at(text.find(". ").map_or(0, |end| end + 2));
+fn headline_with_why(bank: &BankState, send: &Callback<Command>) -> Html {
+    let BankState { headline, second_line, why, news, .. } = bank;
+    let (first, second) = headline.split_at(*second_line);
     html! {
         <>
             <h1 class="headline steady">

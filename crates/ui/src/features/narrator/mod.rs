@@ -8,7 +8,7 @@ mod bank;
 pub(crate) mod component;
 mod narration;
 
-pub(crate) use bank::{BankState, Why};
+pub(crate) use bank::BankState;
 pub(crate) use narration::Narration;
 
 use crate::features::lesson::narration as lesson;
@@ -49,8 +49,8 @@ pub(crate) struct NarrationInput<'a> {
     pub banners: Vec<Banner>,
     /// A progress message, while something is loading.
     pub loading: Option<String>,
-    /// A description of the last operation, if it can be undone.
-    pub undoable: Option<String>,
+    /// The number and the description of the last change, if it can be undone.
+    pub undoable: Option<(u64, String)>,
     /// Whether this tab could keep an imported run.
     pub can_save: bool,
     /// The lies and edits that the bank had seen before this run began.
@@ -105,9 +105,9 @@ pub(crate) struct Narrator {
 }
 
 /// The offer to undo an operation. It runs out, and any later action withdraws it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct UndoOffer {
-    text: String,
+    change: u64,
     action_count: usize,
     until_ms: f64,
 }
@@ -205,28 +205,22 @@ impl Narrator {
 
     /// Returns the next value of `undo_offer`. An offer begins when the bank's state is first shown.
     pub(crate) fn next_undo_offer(&self, input: &NarrationInput) -> Option<UndoOffer> {
-        let is_new =
-            |text: &String| self.undo_offer.as_ref().is_none_or(|offer| offer.text != *text);
-        match &input.undoable {
-            Some(text) if is_new(text) && matches!(self.narration(input), Narration::Bank(_)) => {
-                let action_count = input.simulation.world().actions().len();
-                Some(UndoOffer {
-                    text: text.clone(),
-                    action_count,
-                    until_ms: input.at_ms + UNDO_MS,
-                })
-            }
-            _ => self.undo_offer.clone(),
+        let change = input.undoable.as_ref()?.0;
+        let is_new = self.undo_offer.is_none_or(|offer| offer.change != change);
+        if !is_new || !matches!(self.narration(input), Narration::Bank(_)) {
+            return self.undo_offer;
         }
+        let action_count = input.simulation.world().actions().len();
+        Some(UndoOffer { change, action_count, until_ms: input.at_ms + UNDO_MS })
     }
 
     fn undo_footer(&self, input: &NarrationInput) -> Option<Footer> {
-        let offer = self.undo_offer.as_ref()?;
-        let stands = input.undoable.as_ref() == Some(&offer.text)
+        let (offer, (change, text)) = self.undo_offer.zip(input.undoable.as_ref())?;
+        let stands = offer.change == *change
             && offer.action_count == input.simulation.world().actions().len()
             && input.at_ms < offer.until_ms;
         let undo = FooterButton::new("Undo", ButtonStyle::Main, Command::Undo);
-        stands.then(|| Footer::new(&offer.text, vec![undo]))
+        stands.then(|| Footer::new(text, vec![undo]))
     }
 }
 

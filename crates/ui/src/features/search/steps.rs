@@ -74,7 +74,7 @@ fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<St
 fn name(history: &History, message: MessageId) -> Option<String> {
     let mut envelopes = history.tip().trace().iter().filter_map(|event| event.kind.envelope());
     let envelope = envelopes.find(|envelope| envelope.message == message)?;
-    let what = messages::with_article(&messages::name(&envelope.packet));
+    let what = messages::name_with_article(&envelope.packet);
     Some(format!("{} from {} to {}", capitalize(&what), envelope.from, envelope.to))
 }
 

@@ -1,7 +1,7 @@
 //! The report of what a bank has recovered from its disks when the page opens.
 
 use crate::model::queries::actions::is_cut;
-use crate::text::prose::{all_servers, block, count_in_words, names};
+use crate::text::prose::{all_of, block, count_in_words, names};
 use raftbank_bank::base::{Index, ServerId, Term, Time};
 use raftbank_bank::server::Fact;
 use raftbank_sim::sim::{Down, World};
@@ -56,7 +56,7 @@ pub(crate) fn report(trace: &Trace, before: &Faults) -> Option<String> {
         [] => {
             let network =
                 if before.partitioned { ", and the network is connected again" } else { "" };
-            format!("{} restarted from {disks}{network}", all_servers(started.len()))
+            format!("{} restarted from {disks}{network}", all_of(started.len(), "server"))
         }
         _ => {
             let some = count_in_words(started.len(), "server");

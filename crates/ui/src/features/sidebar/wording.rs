@@ -2,9 +2,7 @@
 //! words the two sentences behind the headline's "Why?" button.
 
 use crate::model::standing::{Absence, BankChain, Claim, Headline, Spoiled, members};
-use crate::text::prose::{
-    all_servers, block, count_in_words, names, out_of, quorum_size, short_time,
-};
+use crate::text::prose::{all_of, block, count_in_words, names, out_of, quorum_size, short_time};
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::{capitalize, list, plural};
@@ -40,24 +38,25 @@ impl Tense {
 impl Headline {
     /// Words the headline in the present tense.
     pub(crate) fn now(&self) -> String {
-        capitalize(&self.sentences(Tense::Present))
+        self.lines(None).concat()
     }
 
-    /// Words the headline for a moment in the past.
-    pub(crate) fn at(&self, time: Time) -> String {
-        format!("At {}, {}", short_time(time), self.sentences(Tense::Past))
-    }
-
-    /// Joins the clauses. A loss of messages takes the place of "all are up", and follows anything else.
-    fn sentences(&self, tense: Tense) -> String {
+    /// Words the headline's first sentence and the rest, in the past tense if there is a `past` moment.
+    /// A loss of messages takes the place of "all are up", and follows anything else.
+    pub(crate) fn lines(&self, past: Option<Time>) -> [String; 2] {
+        let tense = if past.is_some() { Tense::Past } else { Tense::Present };
         let [first, second] = self.clauses(tense);
+        let first = match past {
+            Some(time) => format!("At {}, {first}. ", short_time(time)),
+            None => format!("{}. ", capitalize(&first)),
+        };
         let loss = self.spoiled.map(|spoiled| {
             format!("{}% of messages {} {}", spoiled.percent, tense.be(2), fate(spoiled))
         });
         let is_all_well = self.absent.is_empty()
             && matches!(self.leadership, Claim::Leads(_) | Claim::NoLeaderYet);
         let second = (loss.is_none() || !is_all_well).then(|| capitalize(&second));
-        [Some(first), second, loss].into_iter().flatten().collect::<Vec<_>>().join(". ") + "."
+        [first, Vec::from_iter(second.into_iter().chain(loss)).join(". ") + "."]
     }
 
     /// Returns the headline's two clauses: who leads, and which servers take no part.
@@ -116,7 +115,7 @@ impl Headline {
 
     /// Writes `all five servers`, unless the picture has further ones.
     fn all_members(&self) -> String {
-        all_servers(self.members).replace("server", self.noun())
+        all_of(self.members, self.noun())
     }
 
     /// Returns the word for a member. If the picture has further servers, that cannot be `server`.

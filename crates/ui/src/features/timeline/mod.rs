@@ -21,13 +21,11 @@ pub use view_model::{gaps, in_rows};
 use crate::model::command::Seek;
 
 use crate::model::command::SearchTab;
-use crate::model::queries::action_text;
 use crate::model::standing::running;
 use crate::model::workspace::axis::Window;
 use raftbank_bank::base::{Span, Time};
+use raftbank_sim::sim::World;
 use raftbank_sim::sim::history::BranchId;
-use raftbank_sim::sim::{Action, World};
-use raftbank_text::time::seconds;
 use std::rc::Rc;
 
 /// The available speeds, as (label, virtual microseconds per real millisecond).
@@ -222,11 +220,6 @@ impl Pin {
     pub(crate) fn width(&self) -> f64 {
         (8.0 * self.text().chars().count() as f64 + 8.0).max(22.0)
     }
-}
-
-/// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
-pub(crate) fn branch_name(action: &Action, at: Time) -> String {
-    format!("{} at {}", action_text::name(action), seconds(at.0, 1))
 }
 
 /// The playback state that the bar shows.

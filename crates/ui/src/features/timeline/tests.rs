@@ -89,7 +89,8 @@ fn an_action_in_the_past_names_its_branch() {
     seek_to(&mut branches, Time(1_200_000));
     let server = ServerId::new(2).expect("it is a number");
     let action = Action::Crash { server };
-    let name = branch_name(&action, branches.shown().world().now());
+    let name =
+        crate::model::queries::action_text::branch_name(&action, branches.shown().world().now());
     assert_eq!(name, "S2 crashes at 1.2 s");
     act(&mut branches, action);
     let timeline = TimelineBar::of(&branches, None);

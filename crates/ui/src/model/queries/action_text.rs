@@ -2,9 +2,11 @@
 //! words actions differently, and its wording cannot change because existing scenario files use it.
 
 use raftbank_bank::bank::Operation;
+use raftbank_bank::base::Time;
 use raftbank_bank::base::random::percent;
 use raftbank_sim::sim::Action;
 use raftbank_text::list_or_nobody;
+use raftbank_text::time::seconds;
 use raftbank_why::took;
 
 /// Names an action in a short sentence without a full stop: `Alice pays`.
@@ -82,6 +84,11 @@ pub(crate) fn describe(action: &Action) -> String {
         _ => String::new(),
     };
     name(action) + &details
+}
+
+/// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
+pub(crate) fn branch_name(action: &Action, at: Time) -> String {
+    format!("{} at {}", name(action), seconds(at.0, 1))
 }
 
 #[cfg(test)]

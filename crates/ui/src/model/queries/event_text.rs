@@ -1,7 +1,7 @@
 //! Puts a single event into words, for the Events view and for a step that decides nothing.
 
 use crate::model::queries::action_text;
-use crate::model::queries::messages::{drop_reason, name, with_article};
+use crate::model::queries::messages::{drop_reason, name, name_with_article};
 use raftbank_sim::trace::{Envelope, Event, EventKind};
 use std::fmt::Display;
 
@@ -25,7 +25,7 @@ pub(crate) fn describe(event: &Event) -> (String, String) {
         }
         EventKind::Acted(action) => (&"Action", action_text::describe(action)),
         EventKind::Sent(Envelope { from, to, packet, .. }) => {
-            (from, format!("sent {to} {}", with_article(&name(packet))))
+            (from, format!("sent {to} {}", name_with_article(packet)))
         }
         EventKind::Duplicated(Envelope { from, to, packet, .. }) => {
             (from, format!("{} to {to} was duplicated", name(packet)))

@@ -51,12 +51,12 @@ pub(crate) fn refusal(packet: &Packet) -> Option<&'static str> {
     refusals::of_verdict(reply.verdict)
 }
 
-/// Adds an indefinite article to a name that needs one: `a heartbeat`, but `block 8`.
-pub(crate) fn with_article(name: &str) -> String {
-    match name.chars().next() {
-        Some('b') if name.starts_with("block") => name.to_owned(),
-        Some('“') if name.ends_with('”') => name.to_owned(),
-        Some('a') => format!("an {name}"),
+/// Names a message with an indefinite article, if it needs one: `a heartbeat`, but `block 8`.
+pub(crate) fn name_with_article(packet: &Packet) -> String {
+    let name = name(packet);
+    match packet {
+        Packet::Raft(Message::AppendEntries(append), _) if !append.entries.is_empty() => name,
+        _ if name.starts_with(['a', 'e', 'i', 'o', 'u']) => format!("an {name}"),
         _ => format!("a {name}"),
     }
 }

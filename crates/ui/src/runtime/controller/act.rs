@@ -4,8 +4,8 @@
 
 use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
-use crate::features::timeline::branch_name;
 use crate::model::command::Actor;
+use crate::model::queries::action_text::branch_name;
 use crate::model::queries::isolation::rejoin;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Action;

@@ -41,7 +41,7 @@ impl Controller {
             at_ms: self.platform.clock_ms(),
             banners: self.session.banners(),
             loading: self.loading_progress(),
-            undoable: self.session.undo_message(),
+            undoable: self.session.undo_message().map(|text| (self.session.undo_number, text)),
             can_save: self.session.can_save(),
             earlier_breaches: &self.session.run.earlier_breaches,
             kept_copy: self.session.backup().map(|copy| copy.id.clone()),

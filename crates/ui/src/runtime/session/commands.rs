@@ -74,7 +74,8 @@ impl Session {
             SessionCommand::View(id) => self.run.branches.view(*id)?,
             SessionCommand::MakeLive(id) => self.make_live(*id, Change::Kept)?,
             SessionCommand::Delete(id) => {
-                self.undo = Some(Undo::Dropped(Box::new(self.run.branches.remove(*id)?)));
+                let dropped = self.run.branches.remove(*id)?;
+                self.set_undo(Some(Undo::Dropped(Box::new(dropped))));
             }
         }
         Ok(None)
@@ -127,9 +128,6 @@ impl Session {
         if !is_saved {
             run.moved.insert(run.branches.viewed().id());
         }
-        if let Some(before) = unrepaired {
-            self.undo = Some(Undo::Repaired(run.branches.viewed().id(), before));
-        }
 
         // The first action makes the bank worth keeping. If the storage has no room for the entry,
         // the servers will report that.
@@ -143,6 +141,9 @@ impl Session {
         } else {
             Ok(())
         };
+        if let Some(before) = unrepaired {
+            self.set_undo(Some(Undo::Repaired(self.run.branches.viewed().id(), before)));
+        }
         Ok(Acted { branch, settings_saved })
     }
 
@@ -213,7 +214,8 @@ impl Session {
         if change == Change::Replayed && self.run.has_moves() {
             run.moved.insert(run.branches.live().id());
         }
-        self.undo = Some(Undo::Replaced(self.show_successor(run)));
+        let replaced = self.show_successor(run);
+        self.set_undo(Some(Undo::Replaced(replaced)));
         None
     }
 
@@ -255,7 +257,7 @@ impl Session {
         }
         branches.make_live(id, &mut Mirror::new(MemoryDisk::new()))?;
         self.run.move_to_memory();
-        self.undo = (change == Change::Kept).then_some(Undo::MadeLive(before));
+        self.set_undo((change == Change::Kept).then_some(Undo::MadeLive(before)));
         Ok(())
     }
 }

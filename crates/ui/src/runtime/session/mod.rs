@@ -80,6 +80,8 @@ pub(crate) struct Session {
     pub run: OpenRun,
     /// The last change that can be undone.
     pub undo: Option<Undo>,
+    /// The number of such changes so far, which tells one from the next.
+    pub undo_number: u64,
     pub kept: KeptRuns,
     /// The user's own bank, while an imported run is shown.
     suspended: Option<Box<OpenRun>>,
@@ -168,6 +170,7 @@ impl Session {
         let mut session = Self {
             run,
             undo: None,
+            undo_number: 0,
             kept: KeptRuns::default(),
             suspended: None,
             saver,
@@ -298,7 +301,8 @@ impl Session {
     /// Returns from an imported run to the own bank.
     pub(crate) fn close_imported(&mut self) {
         if let Some(own) = self.suspended.take() {
-            self.undo = Some(Undo::Left(self.switch_to(*own)));
+            let left = self.switch_to(*own);
+            self.set_undo(Some(Undo::Left(left)));
         }
     }
 

@@ -311,7 +311,7 @@ impl Session {
         // its branches.
         let is_empty = fate == Fate::Dropped
             && matches!(&left, LeftBank::Run(run) if run.branches.iter().len() == 1);
-        self.undo = match earlier {
+        let undo = match earlier {
             _ if change == Change::Returned => None,
             // After leaving an empty bank, Undo still leads to the used bank before it.
             Some(Undo::Switched { left: LeftBank::Run(used), fate, .. })
@@ -321,5 +321,6 @@ impl Session {
             }
             _ => Some(Undo::Switched { left, fate, change }),
         };
+        self.set_undo(undo);
     }
 }

@@ -42,6 +42,11 @@ pub(crate) enum Fate {
 }
 
 impl Session {
+    pub(super) fn set_undo(&mut self, undo: Option<Undo>) {
+        self.undo = undo;
+        self.undo_number += 1;
+    }
+
     /// Describes the change that can be undone, and what the storage holds since.
     pub(crate) fn undo_message(&self) -> Option<String> {
         let message = match self.undo.as_ref()? {

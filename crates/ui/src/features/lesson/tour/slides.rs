@@ -7,7 +7,7 @@ use crate::model::queries::Condition;
 use crate::model::standing::logs::Logs;
 use crate::model::standing::{Needs, leader, leader_id, running};
 use crate::model::tamper::{BlockStatus, Tampering, copy};
-use crate::text::prose::{all_servers, block, count_in_words};
+use crate::text::prose::{all_of, block, count_in_words};
 use raftbank_bank::base::ServerId;
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::layout::ServerKey;
@@ -51,8 +51,9 @@ pub(super) fn result(task: Task, world: &World) -> Option<String> {
         }
         Task::Heal => {
             let all = world.nodes().count();
-            (copies(leader(world, Needs::Role)?.tip()) == all)
-                .then(|| format!("{} have the same chain again.", capitalize(&all_servers(all))))
+            (copies(leader(world, Needs::Role)?.tip()) == all).then(|| {
+                format!("{} have the same chain again.", capitalize(&all_of(all, "server")))
+            })
         }
         Task::Forge => {
             let (server, forged) = forged_block(world)?;

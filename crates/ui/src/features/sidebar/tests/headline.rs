@@ -35,7 +35,7 @@ fn the_headline_describes_only_the_cluster() {
         format!(
             "{case}\n  {}\n  {}\n  {}\n",
             headline.now(),
-            headline.at(at(323)),
+            headline.lines(Some(at(323))).concat(),
             headline.reason(bank.shown())
         )
     });
