@@ -65,7 +65,7 @@ pub(crate) struct Switches {
     pub last_match_hint: bool,
     /// Send snapshot chunks without waiting for each reply.
     pub pipeline_snapshots: bool,
-    /// Give up a campaign on learning that the own removal is committed.
+    /// Give up a campaign on learning that its own removal is committed.
     pub removal_ends_campaign: bool,
     /// Adopt no term from a pre-vote request whose log is behind. A removed server sends those for
     /// ever, and would spoil the next election.

@@ -24,7 +24,7 @@ pub(super) fn find(sources: &[(String, String)]) -> Option<String> {
     Some(cycle.windows(2).map(describe).collect::<Vec<_>>().join("\n"))
 }
 
-fn import_graph(sources: &[(String, String)]) -> Graph {
+pub(super) fn import_graph(sources: &[(String, String)]) -> Graph {
     let mut graph = Graph::new();
     for (file, source) in sources {
         let module = module_of(file);

@@ -1,9 +1,11 @@
 //! Enforces the import rules between crates, and between the modules of one crate.
 //!
 //! [`rules`] checks each file against the layers, and [`cycles`] checks the imports within each
-//! layer of the page. Both work on the paths that [`scan`] finds in the source text.
+//! layer of the page. [`features`] lists those between its features. All work on the paths that
+//! [`scan`] finds in the source text.
 
 mod cycles;
+mod features;
 mod rules;
 mod scan;
 

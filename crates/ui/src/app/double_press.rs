@@ -22,7 +22,7 @@ const STATES: [&str; 4] = ["aria-label", "aria-expanded", "aria-pressed", "aria-
 
 /// Returns the listener for all [`EVENTS`]. It calls `report` when it keeps a press from a control.
 pub(super) fn guard(report: impl Fn() + Clone) -> impl Fn(Event) + Clone {
-    let first = Rc::new(RefCell::new(None));
+    let previous = Rc::new(RefCell::new(None));
     let is_mouse = Rc::new(Cell::new(true));
     move |event| {
         // Not every browser says in a click which pointer has made it.
@@ -37,13 +37,13 @@ pub(super) fn guard(report: impl Fn() + Clone) -> impl Fn(Event) + Clone {
         let Some(press) = event.dyn_ref().and_then(|event| describe(event, is_mouse.get())) else {
             return;
         };
-        if first.borrow().as_ref().is_some_and(|first| press.is_stray_after(first)) {
+        if previous.borrow().as_ref().is_some_and(|previous| press.is_stray_after(previous)) {
             discard(&event);
             if event.type_() == "click" && press.control.is_some() {
                 report();
             }
         } else {
-            first.replace((event.type_() == "click").then_some(press));
+            previous.replace((event.type_() == "click").then_some(press));
         }
     }
 }

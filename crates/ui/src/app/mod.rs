@@ -4,7 +4,7 @@
 //! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
 //!
 //! `page.compare` is Compare, which shows the same payments under Raft and under Bitcoin's rule,
-//! whereas `page.comparison` is a second branch of the run beside the viewed one.
+//! whereas `page.branch_differences` is a second branch of the run beside the viewed one.
 
 mod about;
 mod double_press;
@@ -86,7 +86,7 @@ pub(crate) fn App() -> Html {
             let resized = events::watch("resize", Command::Resized, &opened);
             let newer = events::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
             let moved = events::watch("hashchange", Command::AddressChanged, &opened);
-            let left = events::watch("pagehide", Command::Leave, &opened);
+            let left = events::watch("pagehide", Command::TabClosing, &opened);
             let pressed = (
                 events::watch_keys(&opened, palette, find),
                 events::blur_after_clicks(),
@@ -192,8 +192,8 @@ pub(crate) fn App() -> Html {
         html! {
             <main key="bank" {class}>
                 { top.clone() }
-                if let Some(comparison) = &page.comparison {
-                    { branches::diagrams(picture::cluster_region(page, &send), comparison, &send) }
+                if let Some(differences) = &page.branch_differences {
+                    { branches::diagrams(picture::cluster_region(page, &send), differences, &send) }
                 } else {
                     { picture::view(page, &send) }
                 }

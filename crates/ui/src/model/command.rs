@@ -85,7 +85,7 @@ pub(crate) enum Command {
     /// Opens a panel in the sidebar, or closes it.
     Show(Option<Panel>),
     /// Opens a client's payment form, or closes it.
-    Pay(Option<ClientId>),
+    ShowPaymentForm(Option<ClientId>),
     /// Opens the workspace's event log with this query.
     SearchEvents(Query),
     ChooseFile,
@@ -163,12 +163,12 @@ pub(crate) enum Command {
     /// Announces that a newer version of the page is available.
     OfferNewVersion,
     /// Reports that the tab is being closed or reloaded.
-    Leave,
+    TabClosing,
     LoadNewVersion,
     /// Dismisses the banner at this index.
     Dismiss(usize),
-    /// Returns from an imported run to the user's own bank.
-    Return,
+    /// Leaves an imported run for the user's own bank, or Compare for its lesson.
+    LeaveRun,
     /// Adds the imported run to the user's banks, and makes it the open one.
     Adopt,
     /// Opens a run that the tab has kept.

@@ -1,5 +1,6 @@
 //! State and vocabulary that all features share: commands, the selection and queries about a bank.
 
+pub(crate) mod api_state;
 pub mod command;
 pub(crate) mod double_press;
 pub mod drafts;
@@ -11,7 +12,6 @@ pub(crate) mod layers;
 pub mod queries;
 pub mod render_schedule;
 pub(crate) mod rerun;
-pub(crate) mod script_state;
 pub mod selection;
 pub(crate) mod server_actions;
 pub(crate) mod settings;

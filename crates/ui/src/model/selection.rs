@@ -153,7 +153,7 @@ pub struct Emphasis {
     /// The copy of the chain that the user is tampering with, once it differs from the real one.
     pub tampered: Option<Rc<TamperedCopy>>,
     /// The last replies that the clients had before a reload, newest first.
-    pub told: Rc<[RequestState]>,
+    pub last_replies: Rc<[RequestState]>,
 }
 
 impl Emphasis {

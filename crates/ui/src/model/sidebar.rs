@@ -9,7 +9,7 @@ use raftbank_bank::base::{Rule, ServerId};
 pub(crate) struct Title {
     pub tone: Tone,
     pub text: String,
-    /// The command of the button at its end: *Leave* for [`Command::Return`], and otherwise *Close*.
+    /// The command of the button at its end: *Leave* for [`Command::LeaveRun`], and otherwise *Close*.
     pub exit: Option<Command>,
 }
 

@@ -150,6 +150,7 @@ mod tests {
     use raftbank_bank::base::random::stream;
     use raftbank_bank::disk::MemoryDisk;
     use rand::RngExt;
+    use std::assert_matches;
 
     impl BatchDisk for MemoryDisk {
         fn can_commit(&mut self, key: &str, value: &str) -> bool {
@@ -221,7 +222,7 @@ mod tests {
         buffer.write("large", &"x".repeat(CAPACITY)).unwrap();
         buffer.disk.set_quota(None);
         buffer.write("later", "1").unwrap();
-        assert!(matches!(buffer.end(), Err(DiskError::Full { .. })));
+        assert_matches!(buffer.end(), Err(DiskError::Full { .. }));
         assert_eq!(*buffer.disk.image(), before);
     }
 }

@@ -42,9 +42,9 @@ pub(super) struct Definition {
     pub offer: fn(&World) -> String,
     pub role: Role,
     pub bank: Bank,
-    /// Returns its first step, or `None` while it waits for the bank. A part has no strike if its
+    /// Returns its first step, or `None` while it waits for the bank. A part has none if its
     /// sandbox plays by itself.
-    pub strike: Option<fn(&Simulation) -> Option<Strike>>,
+    pub first_step: Option<fn(&Simulation) -> Option<FirstStep>>,
     /// Says whether it has ended, given whether its row has its result.
     pub is_over: fn(&World, bool) -> bool,
     /// Says whether a fault counts as this part, even if the visitor has made it by hand.
@@ -52,7 +52,7 @@ pub(super) struct Definition {
 }
 
 /// A step, and the stage that it leads to.
-type Strike = (Stage, Step);
+type FirstStep = (Stage, Step);
 
 /// The place of a part among the results.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -89,7 +89,9 @@ impl Kind {
                 offer: |world| default_payment(world).map(|(words, _)| words).unwrap_or_default(),
                 role: Role::Opening,
                 bank: Bank::Own,
-                strike: Some(|bank| Some((Stage::Watching, Step::Act(vec![pay(bank.world())?.1])))),
+                first_step: Some(|bank| {
+                    Some((Stage::Watching, Step::Act(vec![pay(bank.world())?.1])))
+                }),
                 is_over: |world, _| has_caught_up(world),
                 is_shown_by: |_| false,
             },
@@ -97,7 +99,7 @@ impl Kind {
                 offer: |_| "crash the leader".into(),
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
-                strike: Some(crash),
+                first_step: Some(crash),
                 is_over: |world, has_result| has_result && has_caught_up(world),
                 is_shown_by: |fault| {
                     matches!(fault.action, Action::Crash { .. }) && !fault.is_power_cut
@@ -107,7 +109,7 @@ impl Kind {
                 offer: |_| "partition the network".into(),
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
-                strike: Some(partition),
+                first_step: Some(partition),
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| {
                     matches!(fault.action, Action::Partition { .. } | Action::Isolate { .. })
@@ -117,7 +119,7 @@ impl Kind {
                 offer: |_| "heal the network".into(),
                 role: Role::Sequel(Self::Partition),
                 bank: Bank::Shown,
-                strike: Some(|_| Some((Stage::Watching, Step::Act(vec![Action::Heal])))),
+                first_step: Some(|_| Some((Stage::Watching, Step::Act(vec![Action::Heal])))),
                 // Without a fork there is no result, and without a majority there is nothing to wait for.
                 is_over: |world, _| {
                     standing::leader(world, Needs::SETTLED).is_some()
@@ -130,7 +132,7 @@ impl Kind {
                 offer: |_| "cut the power".into(),
                 role: ATTACK,
                 bank: Bank::OwnIfSound,
-                strike: Some(cut_power),
+                first_step: Some(cut_power),
                 is_over: |world, has_result| has_result && has_caught_up(world),
                 is_shown_by: |fault| fault.is_power_cut,
             },
@@ -138,7 +140,7 @@ impl Kind {
                 offer: |_| "forge a block".into(),
                 role: ATTACK,
                 bank: Bank::Copy { needs_signatures: false },
-                strike: Some(forge),
+                first_step: Some(forge),
                 // The server has reacted at once, and the Tamper panel holds the clock.
                 is_over: |_, _| true,
                 is_shown_by: |fault| matches!(fault.action, Action::Edit { .. }),
@@ -149,7 +151,7 @@ impl Kind {
                     caveat: Some("Raft does not prevent lies, and a lie can lose money."),
                 },
                 bank: Bank::Copy { needs_signatures: true },
-                strike: Some(lie),
+                first_step: Some(lie),
                 is_over: |_, has_result| has_result,
                 is_shown_by: |fault| matches!(fault.action, Action::Lie { .. }),
             },
@@ -157,7 +159,7 @@ impl Kind {
                 offer: |_| "switch off a rule".into(),
                 role: ATTACK,
                 bank: Bank::LosingReply(Rules::ALL_ON.without(Rule::ExactlyOnce)),
-                strike: None,
+                first_step: None,
                 is_over: |_, has_result| has_result,
                 is_shown_by: |_| false,
             },
@@ -208,22 +210,22 @@ impl Targets {
         Step::Act(vec![fault, payment])
     }
 
-    fn pay_first(self) -> Strike {
+    fn pay_first(self) -> FirstStep {
         (Stage::Preparing, Step::Act(vec![self.payment]))
     }
 }
 
-fn crash(bank: &Simulation) -> Option<Strike> {
+fn crash(bank: &Simulation) -> Option<FirstStep> {
     let targets = Targets::of(bank.world())?;
     Some((Stage::Watching, targets.with_payment(Action::Crash { server: targets.leader })))
 }
 
-fn partition(bank: &Simulation) -> Option<Strike> {
+fn partition(bank: &Simulation) -> Option<FirstStep> {
     let groups = minority_partition(bank.world())?;
     Some((Stage::Watching, Targets::of(bank.world())?.with_payment(Action::Partition { groups })))
 }
 
-fn cut_power(bank: &Simulation) -> Option<Strike> {
+fn cut_power(bank: &Simulation) -> Option<FirstStep> {
     let targets = Targets::of(bank.world())?;
     if !has_payments(bank) && can_pay(bank.world(), &targets.payment) {
         return Some(targets.pay_first());
@@ -233,7 +235,7 @@ fn cut_power(bank: &Simulation) -> Option<Strike> {
     Some((Stage::Dark(servers), Step::Act(crashes)))
 }
 
-fn forge(bank: &Simulation) -> Option<Strike> {
+fn forge(bank: &Simulation) -> Option<FirstStep> {
     let targets = Targets::of(bank.world())?;
     let Some(edit) = block_to_forge(bank.world(), targets.follower) else {
         return Some(targets.pay_first());
@@ -245,7 +247,7 @@ fn forge(bank: &Simulation) -> Option<Strike> {
 }
 
 /// Starts a lie together with a payment, because it needs a new block to lie about.
-fn lie(bank: &Simulation) -> Option<Strike> {
+fn lie(bank: &Simulation) -> Option<FirstStep> {
     let targets = Targets::of(bank.world())?;
     let lie = Action::Lie { server: targets.follower, trick: Some(Trick::ForgetBlocks) };
     Some((Stage::Lying(targets.follower), targets.with_payment(lie)))

@@ -2,7 +2,7 @@
 //!
 //! An attack is a fault among the run's recorded actions, so automatic payments (the load) and
 //! random faults do not count. The [`Score`] is that of the moment that is shown, so it follows
-//! time travel and branches. A [`Campaign`] holds only what a run cannot know.
+//! time travel and branches. [`Attacks`] holds only what a run cannot know.
 //!
 //! *Next* leads through a [`Sequence`] of attacks. Each is defined in `definition`, and a [`Plan`]
 //! carries it out. The visitor's own bank gets only what Raft tolerates. Everything else happens in a
@@ -50,11 +50,11 @@ use reload::{Before, Note};
 use std::rc::Rc;
 
 /// The number of results that are remembered as announced.
-const HEARD_MAX: usize = 32;
+const ANNOUNCED_MAX: usize = 32;
 
 /// The visitor's attacks on one bank.
 #[derive(Debug, Default)]
-pub(crate) struct Campaign {
+pub(crate) struct Attacks {
     /// The progress of *Next*. A sandbox reports to the sequence of the visitor's own bank.
     pub sequence: Sequence,
     pub plan: Option<Plan>,
@@ -62,7 +62,7 @@ pub(crate) struct Campaign {
     pub guide: Option<Guide>,
     pub transcript: guide::Transcript,
     /// The last reply that each client got before the reload that began this run.
-    pub told: Rc<[RequestState]>,
+    pub last_replies: Rc<[RequestState]>,
     judge: Judge,
     /// The attacks before this run began.
     earlier: Score,
@@ -73,7 +73,7 @@ pub(crate) struct Campaign {
     /// The score at the end of the live branch, which is the one that a reload continues.
     live: Score,
     /// The results that have been announced, by the id of their row.
-    heard: Vec<(u64, Outcome)>,
+    announced: Vec<(u64, Outcome)>,
 }
 
 /// The person whose attacks a run has.
@@ -97,7 +97,8 @@ pub(crate) struct Panel {
     pub score: Score,
     pub next: Option<Next>,
     pub extent: Extent,
-    /// Whether the money was lost in the guide's step before, which this step must not seem to repeat.
+    /// Whether the only loss is that of the guide's previous step, which had a rule off. The score then
+    /// calls it "earlier", so that this step, with the rule on, does not seem to lose money too.
     pub is_loss_past: bool,
 }
 
@@ -109,34 +110,41 @@ pub(crate) enum Extent {
     CountOnly,
 }
 
-impl Campaign {
+impl Attacks {
     /// Continues from the [`note`](Self::note) of the page before, if that is about this bank.
     pub(crate) fn after_reload(note: &str, world: &World) -> Self {
-        let Some(Note { score, before, progress, told, .. }) = Note::read(note, world) else {
+        let Some(Note { score, before, progress, last_replies, .. }) = Note::read(note, world)
+        else {
             return Self::default();
         };
         let sequence = progress.unwrap_or_default().after_reload();
-        let told = told.into_iter().map(reload::answered).collect();
-        Self { earlier: score, before_reload: Some(before), sequence, told, ..Self::default() }
+        let last_replies = last_replies.into_iter().map(reload::answered).collect();
+        Self {
+            earlier: score,
+            before_reload: Some(before),
+            sequence,
+            last_replies,
+            ..Self::default()
+        }
     }
 
     /// Writes down what a reload would forget. Returns `None` for a bank that nobody has used.
     pub(crate) fn note(&self, simulation: &Simulation) -> Option<String> {
-        let told = reload::last_replies(simulation.world(), &self.told);
+        let last_replies = reload::last_replies(simulation.world(), &self.last_replies);
         let is_used = !self.live.rows.is_empty()
             || result::has_payments(simulation)
-            || !told.is_empty()
+            || !last_replies.is_empty()
             || self.sequence.is_in_step();
         let score = self.live.clone().closed();
-        is_used.then(|| Note::write(score, self.sequence.clone(), told, simulation))
+        is_used.then(|| Note::write(score, self.sequence.clone(), last_replies, simulation))
     }
 
-    /// Returns the campaign of a sandbox, which continues this one's count.
+    /// Returns the attacks of a sandbox, which continues this one's count.
     pub(crate) fn in_sandbox(&self) -> Self {
         Self { earlier: self.live.clone().closed(), ..Self::default() }
     }
 
-    /// Returns the campaign of a sandbox that replaces this one.
+    /// Returns the attacks of a sandbox that replaces this one.
     pub(crate) fn for_successor(&self, sandbox: Sandbox, world: &World) -> Self {
         let plan = sandbox.loses_reply().then(|| Plan::new(lost_reply::kind(world), world));
         Self { earlier: self.earlier.clone(), plan, ..Self::default() }
@@ -213,12 +221,12 @@ impl Campaign {
         let mut sentences = Vec::new();
         for row in self.score.rows.iter().filter(|row| is_news && row.outcome() != Outcome::Open) {
             let result = row.id.map(|id| (id, row.outcome()));
-            if let Some(result) = result.filter(|result| !self.heard.contains(result)) {
-                self.heard.push(result);
+            if let Some(result) = result.filter(|result| !self.announced.contains(result)) {
+                self.announced.push(result);
                 sentences.push(format!("{} {}", row.description, row.result));
             }
         }
-        self.heard.drain(..self.heard.len().saturating_sub(HEARD_MAX));
+        self.announced.drain(..self.announced.len().saturating_sub(ANNOUNCED_MAX));
         if sentences.is_empty() {
             return announce::since(branches.shown(), last_seen);
         }

@@ -55,7 +55,7 @@ pub(super) enum Stage {
 
 impl Plan {
     pub(crate) fn new(kind: Kind, world: &World) -> Self {
-        let is_scripted = kind.definition().strike.is_none();
+        let is_scripted = kind.definition().first_step.is_none();
         let stage = if is_scripted { Stage::Watching } else { Stage::Preparing };
         Self { kind, stage, steps: 0, begun_at: world.now() }
     }
@@ -98,9 +98,11 @@ impl Plan {
         let world = simulation.world();
         let (stage, step) = match &self.stage {
             Stage::Preparing => match remedies(self.kind, world) {
-                none if none.is_empty() => {
-                    self.kind.definition().strike.and_then(|strike| strike(simulation))?
-                }
+                none if none.is_empty() => self
+                    .kind
+                    .definition()
+                    .first_step
+                    .and_then(|first_step| first_step(simulation))?,
                 actions => (Stage::Preparing, Step::Act(actions)),
             },
             Stage::Dark(servers) => {

@@ -31,8 +31,8 @@ pub(crate) struct Note {
     /// Releases up to 0.6.0 had other fields for this.
     pub progress: Option<Sequence>,
     /// The last answered request of each client, which the client itself does not save.
-    #[serde(default)]
-    pub told: Vec<(Request, Verdict)>,
+    #[serde(default, rename = "told")]
+    pub last_replies: Vec<(Request, Verdict)>,
 }
 
 /// The last committed block before the power cut, and the balances after it.
@@ -46,13 +46,13 @@ impl Note {
     pub(crate) fn write(
         score: Score,
         sequence: Sequence,
-        told: Vec<(Request, Verdict)>,
+        last_replies: Vec<(Request, Verdict)>,
         simulation: &Simulation,
     ) -> String {
         let committed = simulation.checkers().committed();
         let before = Before { height: committed.height(), balances: amounts(committed.balances()) };
         let bank = simulation.world().config().rules.identity;
-        serde_json::to_string(&Self { bank, score, before, progress: Some(sequence), told })
+        serde_json::to_string(&Self { bank, score, before, progress: Some(sequence), last_replies })
             .unwrap_or_default()
     }
 

@@ -1,7 +1,7 @@
 //! Tests of the results of attacks that are made by hand. The controller's tests follow *Next*.
 
 use super::harm::{Cause, Harm};
-use super::{Attacker, Campaign, Finding, Outcome, Panel};
+use super::{Attacker, Attacks, Finding, Outcome, Panel};
 use crate::features::sidebar::Actions;
 use crate::model::command::Command;
 use crate::model::standing::{LossKind, Needs, leader_id};
@@ -13,17 +13,18 @@ use raftbank_scenario::parse_action;
 use raftbank_sim::sim::history::{Branches, History, Moment};
 use raftbank_sim::sim::{Action, Config, Disks, Mirror, Simulation, Trick, World};
 use raftbank_sim::trace::EventId;
+use std::assert_matches;
 
 /// The positions of the three actions.
 const PAY: usize = 0;
 const CRASH: usize = 1;
 const PARTITION: usize = 2;
 
-/// A bank and its campaign, driven as the page drives them.
+/// A bank and its attacks, driven as the page drives them.
 struct Visit {
     branches: Branches,
     mirror: Mirror<MemoryDisk>,
-    campaign: Campaign,
+    attacks: Attacks,
     attacker: Attacker,
     /// The virtual time between two refreshes of the page.
     refresh_ms: u64,
@@ -40,7 +41,7 @@ impl Visit {
         let mut visit = Self {
             branches: Branches::new(History::new(simulation)),
             mirror: Mirror::new(MemoryDisk::new()),
-            campaign: Campaign::default(),
+            attacks: Attacks::default(),
             attacker: Attacker::Visitor,
             refresh_ms: 20,
             heard: Vec::new(),
@@ -54,30 +55,26 @@ impl Visit {
         self.branches.shown().world()
     }
 
-    fn show(&mut self, history: History, campaign: Campaign) {
+    fn show(&mut self, history: History, attacks: Attacks) {
         self.branches = Branches::new(history);
         self.mirror = Mirror::new(MemoryDisk::new());
         // A restart takes any difference from the mirror for an edit.
         self.branches.drive_live(|tip| self.mirror.copy_all(tip)).expect("memory has room");
-        self.campaign = campaign;
+        self.attacks = attacks;
         self.last_seen = self.branches.shown().trace().last_id();
     }
 
     fn reload_with(&mut self, disks: Disks) {
-        let note = self.campaign.note(self.branches.shown()).unwrap_or_default();
+        let note = self.attacks.note(self.branches.shown()).unwrap_or_default();
         let (config, seed) = (self.world().config().clone(), self.world().seed());
         let simulation = Simulation::new(config, seed, disks).expect("the bank opens");
-        let campaign = Campaign::after_reload(&note, simulation.world());
-        self.show(History::new(simulation), campaign);
+        let attacks = Attacks::after_reload(&note, simulation.world());
+        self.show(History::new(simulation), attacks);
     }
 
     fn refresh(&mut self) {
-        self.campaign.update(&self.branches, self.attacker, None);
-        self.heard.extend(self.campaign.announcement(
-            &self.branches,
-            self.attacker,
-            self.last_seen,
-        ));
+        self.attacks.update(&self.branches, self.attacker, None);
+        self.heard.extend(self.attacks.announcement(&self.branches, self.attacker, self.last_seen));
         self.last_seen = self.branches.shown().trace().last_id();
     }
 
@@ -118,11 +115,11 @@ impl Visit {
             }
             self.run(self.refresh_ms);
         }
-        panic!("there is no result: {:?}", self.campaign)
+        panic!("there is no result: {:?}", self.attacks)
     }
 
     fn panel(&self) -> Panel {
-        self.campaign.panel(self.attacker).expect("the region is shown")
+        self.attacks.panel(self.attacker).expect("the region is shown")
     }
 
     fn summary(&self) -> String {
@@ -220,7 +217,7 @@ fn a_lie_stays_open_and_is_blamed_for_the_loss_that_crashes_complete() {
     visit.act(&format!("restart {honest}"));
     visit.run(3_000);
     let lie = &visit.panel().score.rows[0];
-    assert!(matches!(lie.result, Finding::Lost(Harm { cause: Some(Cause::Lie), .. })), "{lie:?}");
+    assert_matches!(lie.result, Finding::Lost(Harm { cause: Some(Cause::Lie), .. }), "{lie:?}");
 }
 
 #[test]
@@ -231,22 +228,22 @@ fn a_power_cut_that_loses_a_payment_is_red() {
     visit.run(1_000);
     visit.reload_with(old_disks);
     visit.refresh();
-    assert!(matches!(visit.result(), Finding::NotRecovered { before: 90, after: 100, .. }));
+    assert_matches!(visit.result(), Finding::NotRecovered { before: 90, after: 100, .. });
     assert_eq!(visit.summary(), "money lost");
 }
 
 #[test]
 fn only_a_note_about_this_bank_is_continued() {
     let (mut visit, other) = (Visit::new(3, 1), Visit::new(3, 2));
-    assert_eq!(visit.campaign.note(visit.branches.shown()), None, "the bank is unused");
+    assert_eq!(visit.attacks.note(visit.branches.shown()), None, "the bank is unused");
     visit.press(CRASH);
-    let note = visit.campaign.note(visit.branches.shown()).expect("there is an attack");
+    let note = visit.attacks.note(visit.branches.shown()).expect("there is an attack");
     for (text, bank, is_continued) in
         [(&note[..], &visit, true), (&note[..], &other, false), ("{", &visit, false)]
     {
-        let mut campaign = Campaign::after_reload(text, bank.world());
-        campaign.update(&bank.branches, Attacker::Visitor, None);
-        assert_eq!(campaign.has_power_cut(), is_continued, "{text}");
+        let mut attacks = Attacks::after_reload(text, bank.world());
+        attacks.update(&bank.branches, Attacker::Visitor, None);
+        assert_eq!(attacks.has_power_cut(), is_continued, "{text}");
     }
 }
 
@@ -317,7 +314,7 @@ fn random_faults_and_imported_runs_are_not_the_visitors() {
 
     let mut imported = Visit::new(3, 42);
     imported.attacker = Attacker::Unknown;
-    assert_eq!(imported.campaign.panel(Attacker::Unknown), None);
+    assert_eq!(imported.attacks.panel(Attacker::Unknown), None);
     imported.press(CRASH);
     imported.result();
     assert!(imported.newest().0.starts_with("Somebody crashed"));
@@ -391,7 +388,7 @@ fn a_run_that_is_opened_later_has_the_results_that_its_commits_prove() {
     visit.run(500);
     visit.press(CRASH);
     visit.run(2_000);
-    visit.campaign = Campaign::default();
+    visit.attacks = Attacks::default();
     visit.refresh();
     assert_eq!(visit.panel().score.rows[0].result, elected);
     assert_eq!(visit.summary(), "1 survived, 1 undecided");

@@ -102,8 +102,8 @@ impl SaveStatus {
             Self::Branch(id) => {
                 ("Continue from this branch", Command::Travel(Travel::MakeLive(*id)))
             }
-            Self::Lesson => ("Leave the lesson", Command::Return),
-            Self::Sandbox => ("Back to your bank", Command::Return),
+            Self::Lesson => ("Leave the lesson", Command::LeaveRun),
+            Self::Sandbox => ("Back to your bank", Command::LeaveRun),
             Self::Imported => ("Keep this run", Command::Adopt),
             Self::Storage(Banner::Emptied | Banner::NoRoom) => {
                 ("Save this bank", Command::RetrySaving)

@@ -1,4 +1,4 @@
-//! Side-by-side comparison of two branches of a run: two diagrams on one timeline, and a table of
+//! Side-by-side differences of two branches of a run: two diagrams on one timeline, and a table of
 //! their differences in the sidebar.
 //!
 //! A branch begins where the user acts in the past. It shares its parent's history up to that
@@ -24,7 +24,7 @@ const LEADERLESS_MIN: Span = Span::ms(10);
 
 /// View model of two branches shown side by side.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Comparison {
+pub(crate) struct Differences {
     pub branches: [(BranchId, String); 2],
     /// The headings of the table's two columns.
     pub short_names: [String; 2],
@@ -32,19 +32,19 @@ pub(crate) struct Comparison {
     pub viewed: usize,
     /// A summary of the differences, in a sentence or two.
     pub text: String,
-    pub rows: Vec<ComparisonRow>,
+    pub rows: Vec<Difference>,
 }
 
 /// A quantity that differs, with its value in each branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ComparisonRow {
+pub(crate) struct Difference {
     pub label: String,
     pub values: [String; 2],
     /// The request that each value describes, if any.
     pub requests: [Option<RequestSummary>; 2],
 }
 
-impl Comparison {
+impl Differences {
     /// Compares the two displayed branches. Returns `None` if only one is displayed.
     pub(crate) fn of(branches: &Branches) -> Option<Self> {
         let mut pair = [branches.viewed(), branches.compared()?];
@@ -130,10 +130,10 @@ fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
 
 /// Builds a table row for each difference in term, committed blocks, balances, requests and server
 /// states.
-fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
+fn rows(pair: [&Simulation; 2]) -> Vec<Difference> {
     let worlds = pair.map(Simulation::world);
     let committed = pair.map(BankChain::of);
-    let row = |label: String, values| ComparisonRow { label, values, requests: [None; 2] };
+    let row = |label: String, values| Difference { label, values, requests: [None; 2] };
     let or_dash = |text: Option<String>| text.unwrap_or_else(|| "–".to_owned());
     let term = |world: &World| or_dash(world.view().latest_term().map(|term| term.to_string()));
 
@@ -155,7 +155,7 @@ fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
             newest.map(|(_, state)| RequestSummary::of(state))
         });
         let values = requests.map(|request| or_dash(request.map(|summary| summary.text())));
-        rows.push(ComparisonRow { requests, ..row(format!("{client}’s last refusal"), values) });
+        rows.push(Difference { requests, ..row(format!("{client}’s last refusal"), values) });
     }
     for (id, _) in worlds[0].nodes() {
         rows.push(row(id.to_string(), worlds.map(|world| role(world, id))));

@@ -1,8 +1,8 @@
 //! Tests of viewing the past and of comparing two branches.
 
-use crate::features::branches::Comparison;
+use crate::features::branches::Differences;
 use crate::features::workspace::testing::{self, Bank, act, advance};
-use crate::model::script_state::state;
+use crate::model::api_state::state;
 use crate::model::standing::{Needs, leader_id};
 use expect_test::expect;
 use raftbank_bank::base::Time;
@@ -24,7 +24,7 @@ fn bank() -> Bank {
 }
 
 #[test]
-fn script_state_reports_the_viewed_past_time() {
+fn api_state_reports_the_viewed_past_time() {
     let mut bank = bank();
     let main = bank.live().id();
     bank.look_at(main, Time(1_204_000));
@@ -40,17 +40,17 @@ fn only_differing_values_are_listed() {
     act(&mut bank, "Alice: transfer Bob 30");
     advance(&mut bank, 2_500);
     bank.compare(main);
-    let comparison = Comparison::of(&bank).expect("two are shown");
+    let differences = Differences::of(&bank).expect("two are shown");
     let row = |what: &str| {
-        let row = comparison.rows.iter().find(|row| row.label == what);
+        let row = differences.rows.iter().find(|row| row.label == what);
         row.map(|row| row.values.each_ref().map(String::as_str))
     };
     assert_eq!(row("Bob"), Some(["105", "130"]));
     assert_eq!(row("Carol"), None, "she is not in a bank of two");
-    assert!(comparison.rows.iter().all(|row| row.values[0] != row.values[1]));
-    let crashed = comparison.rows.iter().filter(|row| row.values[0] == "crashed");
+    assert!(differences.rows.iter().all(|row| row.values[0] != row.values[1]));
+    let crashed = differences.rows.iter().filter(|row| row.values[0] == "crashed");
     assert_eq!(crashed.count(), 1);
-    expect!["“Branch 2” is 1 block behind."].assert_eq(&comparison.text);
+    expect!["“Branch 2” is 1 block behind."].assert_eq(&differences.text);
 }
 
 #[test]
@@ -62,11 +62,11 @@ fn the_summary_reports_time_without_a_leader() {
     advance(&mut bank, 800);
     bank.compare(main);
     bank.look_at(main, Time(2_700_000));
-    let comparison = Comparison::of(&bank).expect("two are shown");
+    let differences = Differences::of(&bank).expect("two are shown");
     expect![
         "In “Branch 2”, the bank had no leader for 368 ms. The committed blocks differ from block 2 on."
     ]
-    .assert_eq(&comparison.text);
+    .assert_eq(&differences.text);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The lines on a client's card: what the client has been told, and their wording.
+//! The lines on a client's card: what the client has been last_replies, and their wording.
 
 use super::Account;
 use crate::model::standing::Loss;
@@ -40,7 +40,7 @@ impl Account<'_> {
     pub(crate) fn lines(
         &self,
         tampered: Option<&TamperedCopy>,
-        told: &[RequestState],
+        last_replies: &[RequestState],
     ) -> Vec<Line> {
         let tampered = tampered.and_then(|copy| {
             let (_, balance) = copy.balances.iter().find(|(client, _)| *client == self.id)?;
@@ -51,7 +51,7 @@ impl Account<'_> {
         let pending =
             waiting.next().map(|state| Line::Pending(1 + waiting.count(), state.request.operation));
         let refused = self.unseen_refusal();
-        let earlier = told.iter().filter(|state| state.request.id.client == self.id);
+        let earlier = last_replies.iter().filter(|state| state.request.id.client == self.id);
         let answered = newest_first()
             .copied()
             .chain(earlier)

@@ -185,7 +185,7 @@ fn client(
         balance: account.balance,
         as_of: account.as_of(),
         was: account.was,
-        lines: account.lines(emphasis.tampered.as_deref(), &emphasis.told),
+        lines: account.lines(emphasis.tampered.as_deref(), &emphasis.last_replies),
         serial_number: account
             .serial_number()
             .filter(|_| page.serial_numbers != SerialNumbers::Hidden),

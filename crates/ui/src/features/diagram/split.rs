@@ -192,7 +192,7 @@ impl ClusterDiagram {
         points.push(middle);
         points.extend(ray(1.0));
         let is_clear = points.iter().all(|at| clearance(obstacles, *at) >= MOAT / 2.0);
-        is_clear.then(|| points.windows(2).map(|ends| (ends[0], ends[1])).collect())
+        is_clear.then(|| points.array_windows().map(|&[from, to]| (from, to)).collect())
     }
 
     /// Chooses the most central of the places that have room for the scissors, or else the roomiest.

@@ -5,16 +5,16 @@
 
 use super::record::{Election, Record};
 use super::visit;
-use crate::features::attacks::{Attacker, Campaign, Finding, Outcome, Row, Score};
+use crate::features::attacks::{Attacker, Attacks, Finding, Outcome, Row, Score};
 use crate::model::queries::faults;
 use raftbank_bank::base::{Hash, Index, ServerId, Span, Term, Time};
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
 
 pub(crate) fn score(bank: &Branches) -> Score {
-    let mut campaign = Campaign::default();
-    campaign.update(bank, Attacker::Visitor, None);
-    campaign.panel(Attacker::Visitor).expect("an own bank has the region").score
+    let mut attacks = Attacks::default();
+    attacks.update(bank, Attacker::Visitor, None);
+    attacks.panel(Attacker::Visitor).expect("an own bank has the region").score
 }
 
 pub(crate) fn check(simulation: &Simulation, record: &Record, score: &Score) -> Result<(), String> {

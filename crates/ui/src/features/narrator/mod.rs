@@ -63,7 +63,7 @@ pub(crate) struct NarrationInput<'a> {
 impl NarrationInput<'_> {
     /// Returns the command that leaves the run. An embedded page has no bank to return to.
     fn exit(&self) -> Option<Command> {
-        (self.display != Display::Embed).then_some(Command::Return)
+        (self.display != Display::Embed).then_some(Command::LeaveRun)
     }
 
     fn return_to_bank(&self) -> Option<Suggestion> {

@@ -73,7 +73,7 @@ pub(crate) fn playback() -> Vec<Entry> {
 pub(crate) fn of_client(client: ClientId) -> [Entry; 2] {
     let action = Action::Submit { client, operation: Operation::Balance, via: None };
     let check = act(Icon::Pay, &format!("Check {client}’s balance"), "asks the cluster", action);
-    let (name, open) = (format!("{client}’s statement"), Command::Pay(Some(client)));
+    let (name, open) = (format!("{client}’s statement"), Command::ShowPaymentForm(Some(client)));
     let statement = entry(Group::Do, Icon::File, &name, "money in and out", open);
     [check, Entry { also: "account transactions", ..statement }]
 }

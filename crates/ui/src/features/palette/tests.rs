@@ -10,6 +10,7 @@ use crate::testing::{act, fresh, run_ms};
 use raftbank_bank::base::{ClientId, Index};
 use raftbank_scenario::{library, parse_action};
 use raftbank_sim::sim::World;
+use std::assert_matches;
 
 fn bank() -> Bank {
     let mut bank = bank_of(5);
@@ -189,7 +190,7 @@ fn a_newcomers_words_find_their_part_of_the_page() {
     assert!(missing.is_empty(), "{missing:?}");
     assert_eq!(chosen(&world, "about").command, Command::Show(Some(Panel::About)));
     assert_eq!(chosen(&world, "delay").command, Command::Show(Some(Panel::Settings)));
-    assert_eq!(chosen(&world, "statement").command, Command::Pay(ClientId::new(1)));
+    assert_eq!(chosen(&world, "statement").command, Command::ShowPaymentForm(ClientId::new(1)));
     assert_eq!(chosen(&world, "seed").name, "Start again");
     assert_eq!(chosen(&world, "chaos").command, Command::Show(Some(Panel::Network)));
     assert_eq!(chosen(&world, "logs").name, "Logs");
@@ -247,7 +248,10 @@ fn a_payment_is_understood_in_plain_words() {
             "{typed}"
         );
     }
-    assert_eq!(chosen(&world, "Carol pays Bob").command, Command::Pay(ClientId::new(3)));
+    assert_eq!(
+        chosen(&world, "Carol pays Bob").command,
+        Command::ShowPaymentForm(ClientId::new(3))
+    );
     let found = typed_into(&world, "pay Bob 10").found;
     assert_eq!(found.iter().filter(|result| result.entry.name == "Pay Bob 10").count(), 1);
 }
@@ -264,7 +268,7 @@ fn a_payment_that_is_not_possible_gets_its_reason() {
     ] {
         let entry = chosen(&world, typed);
         assert_eq!(entry.name, reason);
-        assert!(matches!(entry.command, Command::Pay(Some(_))), "{typed}: {entry:?}");
+        assert_matches!(entry.command, Command::ShowPaymentForm(Some(_)), "{typed}: {entry:?}");
     }
     for typed in ["send block 2", "Alice: transfer Bob 5", "pay attention", "pay Bob 5 coins"] {
         assert!(typed::entries(&world, typed).is_empty(), "{typed} is no payment");

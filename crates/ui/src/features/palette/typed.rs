@@ -108,7 +108,8 @@ fn payment(world: &World, words: &[&str]) -> Option<Entry> {
         (_, Some(Err(reason))) => return Some(obstacle(&reason, OPENS_FORM, from)),
         (Some(to), Some(Ok(amount))) => (to, amount),
         _ => {
-            let (name, form) = (format!("Pay from {from}’s account"), Command::Pay(Some(from)));
+            let (name, form) =
+                (format!("Pay from {from}’s account"), Command::ShowPaymentForm(Some(from)));
             return Some(entry(Group::Do, Icon::Pay, &name, OPENS_FORM, form));
         }
     };
@@ -123,7 +124,7 @@ fn payment(world: &World, words: &[&str]) -> Option<Entry> {
 
 /// Returns the entry that says why a payment is not possible. It opens the payer's form.
 fn obstacle(reason: &str, about: &str, payer: ClientId) -> Entry {
-    entry(Group::Do, Icon::Warning, &sentence(reason), about, Command::Pay(Some(payer)))
+    entry(Group::Do, Icon::Warning, &sentence(reason), about, Command::ShowPaymentForm(Some(payer)))
 }
 
 /// Parses `3 servers` or `eight clients`. A size that is not valid leads to the form instead.

@@ -6,6 +6,7 @@ use crate::model::rerun::Rerun;
 use crate::testing::{act, new_simulation, play, run_ms};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Action, Simulation, Trick};
+use std::assert_matches;
 
 fn without(rules: &[Rule]) -> Config {
     let rules = rules.iter().fold(Rules::ALL_ON, |rules, rule| rules.without(*rule));
@@ -201,9 +202,7 @@ fn invalid_settings_end_in_an_error() {
     let search = Search::new(Config { servers: 0, ..Config::default() }, 0);
     let mut messages = Vec::new();
     work(&search.request(), &mut |message| messages.push(message));
-    assert!(
-        matches!(&messages[..], [Message::Status(Status::Bug(why))] if why.contains("servers"))
-    );
+    assert_matches!(&messages[..], [Message::Status(Status::Bug(why))] if why.contains("servers"));
 }
 
 #[test]

@@ -128,7 +128,7 @@ pub(crate) fn title_with(title: &Title, extra: Html, send: &Callback<Command>) -
             { name }
             { extra }
             if let Some(command) = &title.exit {
-                if matches!(command, Command::Return) {
+                if matches!(command, Command::LeaveRun) {
                     <button type="button" class="out" onclick={press(send, command.clone())}>{ "Leave" }</button>
                 } else {
                     { widgets::close_button(press(send, command.clone())) }

@@ -6,7 +6,7 @@ use super::axis::svg::inline_svg;
 use super::heights::BlocksPane;
 use super::testing::{Bank, act, advance, bank};
 use super::{charts, events, follow, history, links, spacetime};
-use crate::features::branches::Comparison;
+use crate::features::branches::Differences;
 use crate::features::inspector::Inspector;
 use crate::features::logs::{CellState, LogRows, Options};
 use crate::features::share::print::Printout;
@@ -265,7 +265,7 @@ fn branches_differ_by_a_refusal() {
         act(&mut bank, &format!("Alice: transfer Bob {amount}"));
         advance(&mut bank, 300);
         bank.compare(main);
-        let rows = Comparison::of(&bank).expect("two are shown").rows;
+        let rows = Differences::of(&bank).expect("two are shown").rows;
         let row =
             rows.iter().find(|row| row.label == "Alice’s last refusal").expect("it is listed");
         assert_eq!(row.values, ["–".to_owned(), format!("{amount} to Bob, {REFUSED}")]);

@@ -105,6 +105,7 @@ mod tests {
     use crate::model::standing::Needs;
     use crate::testing::{act, new_simulation, play, run_ms};
     use raftbank_sim::sim::Config;
+    use std::assert_matches;
 
     fn world(servers: u8, clients: u8) -> World {
         let mut simulation = new_simulation(Config { servers, clients, ..Config::default() }, 7);
@@ -168,7 +169,7 @@ mod tests {
             run_ms(&mut simulation, 3_000);
             let (label, action) = pay(simulation.world()).expect("there are three clients");
             assert_eq!(label, "Pay Bob 10");
-            assert!(matches!(action, Action::Submit { client, .. } if client.to_string() == payer));
+            assert_matches!(action, Action::Submit { client, .. } if client.to_string() == payer);
         }
     }
 

@@ -10,9 +10,9 @@ use raftbank_text::sentence;
 impl Controller {
     /// Announces what has happened since the last call. The guide, the tour and a step to a decision word
     /// that themselves, and it must not be heard twice.
-    pub(super) fn announce_news(&mut self, said: Option<&Explanation>) {
+    pub(super) fn announce_news(&mut self, in_view: Option<&Explanation>) {
         let news = self.news_of_run();
-        let news = match self.explanation(said) {
+        let news = match self.explanation(in_view) {
             Some(explanation) => self.unheard(explanation),
             None => news,
         };
@@ -39,9 +39,9 @@ impl Controller {
 
     /// Returns what the sidebar explains, or else the tour's step: the title of its sandbox, its
     /// headline, and the text below that.
-    fn explanation(&self, said: Option<&Explanation>) -> Option<[String; 3]> {
+    fn explanation(&self, in_view: Option<&Explanation>) -> Option<[String; 3]> {
         let world = self.simulation().world();
-        if let Some(Explanation { headline, reason, .. }) = said.cloned() {
+        if let Some(Explanation { headline, reason, .. }) = in_view.cloned() {
             let title = self.sandbox().map(|sandbox| sentence(&sandbox.title(world)));
             return Some([title.unwrap_or_default(), headline, reason]);
         }
@@ -54,8 +54,8 @@ impl Controller {
 
     /// Returns an explanation from its first new part on.
     fn unheard(&mut self, parts: [String; 3]) -> Option<String> {
-        let heard = std::mem::replace(&mut self.screen.heard, parts);
-        let first = heard.iter().zip(&self.screen.heard).position(|(old, new)| old != new)?;
-        Some(self.screen.heard[first..].join(" ").trim().to_owned())
+        let before = std::mem::replace(&mut self.screen.announced, parts);
+        let first = before.iter().zip(&self.screen.announced).position(|(old, new)| old != new)?;
+        Some(self.screen.announced[first..].join(" ").trim().to_owned())
     }
 }

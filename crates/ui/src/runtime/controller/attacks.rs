@@ -40,7 +40,7 @@ impl Controller {
             self.session.undo = None;
         }
         self.clear_sidebar();
-        self.end_guides_step();
+        self.end_guide_step();
         let own = &self.session.run;
         let history = own.branches.live().history();
         let Some(kind) = next else {
@@ -54,7 +54,7 @@ impl Controller {
             self.enter(sandbox);
         }
         self.session.run.attacks.plan = Some(Plan::new(kind, self.simulation().world()));
-        self.lead_step(kind);
+        self.start_guide(kind);
         self.play(true);
     }
 
@@ -77,13 +77,13 @@ impl Controller {
 
     fn enter(&mut self, sandbox: Sandbox) {
         let own = &self.session.run;
-        let campaign = own.attacks.in_sandbox();
+        let attacks = own.attacks.in_sandbox();
         let (history, actions) = sandbox.open(own.branches.live().history());
         self.session.expect_import();
         self.show_imported(history, RunKind::Sandbox(sandbox));
         let run = &mut self.session.run;
         run.script = Script::new(actions, run.branches.viewed().id());
-        run.attacks = campaign;
+        run.attacks = attacks;
         self.screen.announcement = sandbox.title(self.simulation().world()).into();
         self.skip_announcements();
     }

@@ -22,7 +22,7 @@ pub(crate) struct Clock {
     pub(super) rest: Rest,
     /// The run's turn (its count of steps and actions) when the last call of the JavaScript API's
     /// `raftbank.run` ended.
-    pub(crate) scripted_turn: Option<u64>,
+    pub(crate) api_turn: Option<u64>,
     /// The real time of the last frame in milliseconds, unless the clock has stopped since.
     pub(super) last_frame: Option<f64>,
 }
@@ -137,7 +137,7 @@ impl Controller {
         // lesson's Next or the JavaScript API moves time.
         let (run, world) = (&self.session.run, self.simulation().world());
         let is_lessons_turn = self.is_in_script() && run.script.state != ScriptState::Running;
-        if self.is_in_past() || is_lessons_turn || self.is_scripts_turn() {
+        if self.is_in_past() || is_lessons_turn || self.is_api_driving() {
             return None;
         }
         if run.playing && self.clock.holds.is_held_by(Owner::ReducedMotion) {
@@ -150,12 +150,13 @@ impl Controller {
 
     /// Whether the run is paused, and the JavaScript API does not move its time either.
     pub(super) fn waits_for_play(&self) -> bool {
-        !self.session.run.playing && !self.is_scripts_turn()
+        !self.session.run.playing && !self.is_api_driving()
     }
 
-    pub(super) fn is_scripts_turn(&self) -> bool {
+    /// Whether `window.raftbank` is moving time, or was the last to move it.
+    pub(super) fn is_api_driving(&self) -> bool {
         let turn = self.simulation().world().turn();
-        self.lessons.scripted_runs > 0 || self.clock.scripted_turn == Some(turn)
+        self.lessons.api_runs > 0 || self.clock.api_turn == Some(turn)
     }
 
     /// Whether the viewed branch shows its past, or a seek is on the way there.

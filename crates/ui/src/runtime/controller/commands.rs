@@ -3,7 +3,7 @@
 //! One match lists every command, so a command without a handler does not compile. The few that
 //! need a browser go back to the driver as a [`BrowserRequest`].
 
-use super::room::Room;
+use super::closes::Closes;
 use super::{Controller, Effect};
 use crate::features::lesson::player::PlaybackRequest;
 use crate::features::timeline::Speed;
@@ -50,9 +50,9 @@ impl Controller {
     /// Executes a command, as far as that is possible without a browser.
     pub(crate) fn execute(&mut self, command: Command) -> Sequel {
         // First close whatever would hide the command's result.
-        if let Some(room) = Room::for_command(&command) {
+        if let Some(closes) = Closes::for_command(&command) {
             self.note_press();
-            self.make_room(room, &command);
+            self.close_for(closes, &command);
             if self.waits_for_backup(&command) {
                 return Sequel::Refresh;
             }
@@ -81,7 +81,7 @@ impl Controller {
             }
             Command::Select(selection) => self.select(selection),
             Command::ServerMenu(command) => self.server_menu_command(command),
-            Command::Pay(client) => self.screen.state.paying = client,
+            Command::ShowPaymentForm(client) => self.screen.state.paying = client,
             Command::Pane(pane) => self.screen.state.pane = pane,
             Command::Blocks(index) => self.screen.state.blocks_to = index,
             Command::Why(Some(question)) => self.layers_mut().open(Layer::Why(question)),
@@ -146,7 +146,7 @@ impl Controller {
             Command::Tamper(command) => self.tamper_by_hand(command),
             Command::PlayLogs(start) => self.play_logs(*start),
             Command::CancelLoading => _ = self.cancel_loading(),
-            Command::Return => self.leave(),
+            Command::LeaveRun => self.leave(),
             Command::Reset { seed } => self.execute_in_session(SessionCommand::StartAgain { seed }),
             Command::ResetWith(config) => {
                 self.execute_in_session(SessionCommand::StartWith(config))
@@ -213,7 +213,7 @@ impl Controller {
             Command::AddressChanged => return ForBrowser(Request::FollowAddress),
             Command::Reload => return ForBrowser(Request::Reload),
             Command::LoadNewVersion => return ForBrowser(Request::LoadNewVersion),
-            Command::Leave => return ForBrowser(Request::SaveForReload),
+            Command::TabClosing => return ForBrowser(Request::SaveForReload),
         }
         Sequel::Refresh
     }

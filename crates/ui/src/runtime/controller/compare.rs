@@ -321,7 +321,7 @@ impl Controller {
             }
         };
 
-        // The list of runs has the examples and the own bank. Any other run needs an entry.
+        // The list of runs has the examples and the user's bank. Any other run needs an entry.
         let kind = &self.session.run.kind;
         let is_listed = options.example.is_some() || kind.is_from(Origin::OwnCopy);
         let other_run = (!is_listed).then(|| kind.name().unwrap_or("This run").to_owned());

@@ -1,7 +1,7 @@
 //! Enters and leaves the lessons of the course. The page holds only their names, so opening one takes
 //! two steps: the controller asks for its text, and the driver comes back with it.
 
-use super::turn::Turn;
+use super::presence::StudentPresence;
 use super::{Controller, Effect, Start};
 use crate::features::lesson::player::Source;
 use crate::features::run_kind::RunKind;
@@ -25,7 +25,8 @@ impl Controller {
             return;
         }
         self.sync_homework();
-        self.homework.resumed = (self.homework.turn == Turn::Undecided).then_some(name);
+        self.homework.resumed =
+            (self.homework.presence == StudentPresence::Unknown).then_some(name);
         let step = self.saved_step(name);
         let ticket = self.cancel_loading();
         self.effects.push_back(Effect::FetchLesson { name, step, ticket });

@@ -54,8 +54,8 @@ impl Controller {
         } else if self.session.run.script.is_skipping() {
             self.fast_forward(WORK_MS);
         } else if was_advancing && !self.session.is_switching() {
-            is_at_top_speed = self.play_frame(counted_ms, real_ms, fast_work_ms)
-                || self.lessons.scripted_runs > 0;
+            is_at_top_speed =
+                self.play_frame(counted_ms, real_ms, fast_work_ms) || self.lessons.api_runs > 0;
             self.pause_at_event();
             self.clock.rest.pass(counted_ms);
         }

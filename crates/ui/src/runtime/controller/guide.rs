@@ -17,7 +17,7 @@ pub(super) const MET_KEY: &str = "raftbank-guide";
 
 impl Controller {
     /// Lets the guide explain a step that *Next* has begun, unless its sentences would not hold here.
-    pub(super) fn lead_step(&mut self, kind: Kind) {
+    pub(super) fn start_guide(&mut self, kind: Kind) {
         let bank = self.simulation();
         let leads = suits_guide(kind, bank);
         self.session.run.attacks.guide = leads.then(|| Guide::for_step(kind, bank.world()));
@@ -28,10 +28,10 @@ impl Controller {
     /// Gives the headline back to the cluster, and forgets the guide's pages.
     pub(super) fn leave_guide(&mut self) {
         self.session.run.attacks.transcript = Transcript::default();
-        self.end_guides_step();
+        self.end_guide_step();
     }
 
-    pub(super) fn end_guides_step(&mut self) {
+    pub(super) fn end_guide_step(&mut self) {
         self.session.run.attacks.guide = None;
         if self.is_guided() && !std::mem::replace(&mut self.screen.has_met_guide, true) {
             self.platform.storage_set(MET_KEY, "met");
@@ -145,7 +145,7 @@ impl Controller {
     /// moves time with a script, waits only for a still picture.
     pub(super) fn plan_waits_until_ms(&self) -> Option<f64> {
         let run = &self.session.run;
-        let is_paced = run.speed == Speed::Auto && !self.is_scripts_turn();
+        let is_paced = run.speed == Speed::Auto && !self.is_api_driving();
         let waits = is_paced || run.attacks.plan.as_ref().is_some_and(Plan::is_still);
         self.guide()?.read_at_ms().filter(|_| waits && run.attacks.plan.is_some())
     }

@@ -1,6 +1,6 @@
 //! The panel in which a student hands in their work, deletes it, or brings it back from a link.
 
-use super::turn::Turn;
+use super::presence::StudentPresence;
 use super::{Controller, Effect};
 use crate::features::hand_in::restoring::LinkedWork;
 use crate::features::hand_in::store::WorkbookStore;
@@ -41,7 +41,7 @@ impl Controller {
             self.open_hand_in();
         }
         self.update_hand_in();
-        let is_decided = self.homework.turn != Turn::Undecided;
+        let is_decided = self.homework.presence != StudentPresence::Unknown;
         let Some(form) = self.hand_in_form() else { return };
         let was_confirming = std::mem::take(&mut form.is_confirming);
         match command {
@@ -74,8 +74,8 @@ impl Controller {
     pub(super) fn note_delivery(&mut self) {
         let Some(form) = self.hand_in_form().filter(|form| form.link.is_some()) else { return };
         form.is_naming = false;
-        if self.homework.turn != Turn::Undecided {
-            self.homework.turn = Turn::Ending;
+        if self.homework.presence != StudentPresence::Unknown {
+            self.homework.presence = StudentPresence::Leaving;
         }
     }
 
@@ -123,7 +123,7 @@ impl Controller {
         let is_deleted = self.workbook_store().delete();
         deletion::report(is_deleted);
         if is_deleted {
-            self.homework.turn = Turn::Ending;
+            self.homework.presence = StudentPresence::Leaving;
             self.open_workbook(WorkbookId::random(self.platform.random()));
             self.continue_hand_in();
         }

@@ -7,7 +7,7 @@
 //! A lesson's end counts when the student reaches it, and not when the page opens there.
 
 use super::Controller;
-use super::turn::Turn;
+use super::presence::StudentPresence;
 use crate::features::hand_in::marking::{self, Keeping};
 use crate::features::hand_in::restoring::LinkedWork;
 use crate::features::hand_in::store::Unsaved;
@@ -25,7 +25,7 @@ use raftbank_scenario::library::Entry;
 
 #[derive(Default)]
 pub(super) struct HomeworkState {
-    pub turn: Turn,
+    pub presence: StudentPresence,
     /// The workbook that the page shows.
     pub open: WorkbookId,
     /// Its owner's name, its records and its progress, as they were when the store was last read.
@@ -56,7 +56,7 @@ impl Controller {
     /// Whether what is done in the open lesson goes into the open workbook.
     pub(super) fn is_recording(&self) -> bool {
         self.is_own_work()
-            && self.homework.turn != Turn::Undecided
+            && self.homework.presence != StudentPresence::Unknown
             && !self.homework.is_lesson_outdated
     }
 
@@ -174,7 +174,7 @@ impl Controller {
 
     /// Makes sure that the student has a workbook, and reads it.
     fn claim_workbook(&mut self) {
-        if self.homework.turn == Turn::First {
+        if self.homework.presence == StudentPresence::First {
             self.begin_first_turn();
         }
         self.sync_homework();
@@ -220,7 +220,8 @@ impl Controller {
 
     /// Labels the button that leads to another student's workbook, if this one has an owner.
     pub(super) fn other_student(&self) -> Option<String> {
-        let has_owner = self.homework.turn != Turn::First && self.keeping() != Keeping::Embed;
+        let has_owner =
+            self.homework.presence != StudentPresence::First && self.keeping() != Keeping::Embed;
         has_owner.then(|| match self.homework.name.as_str() {
             "" => "Not your work?".to_owned(),
             name => format!("Not {name}?"),

@@ -1,7 +1,7 @@
 //! Brings back the runs that the tab keeps: see `session::kept`.
 
 use super::loading::Loading;
-use super::turn::Turn;
+use super::presence::StudentPresence;
 use super::{Controller, Start};
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
@@ -40,7 +40,8 @@ impl Controller {
     pub(super) fn repeat_lesson(&mut self, mut player: LessonPlayer, kept: KeptRun) {
         let Some(lesson) = kept.lesson() else { return };
         let from = player.from();
-        let is_own = self.homework.turn != Turn::Undecided && lesson.may_be_of(&self.homework.open);
+        let is_own = self.homework.presence != StudentPresence::Unknown
+            && lesson.may_be_of(&self.homework.open);
         let is_projector = self.screen.display == Display::Lecture;
         if player.is_homework() && !is_own && !is_projector {
             return self.return_to(player, from);
@@ -120,7 +121,7 @@ impl Controller {
         if self.is_loading() || self.homework.is_lesson_outdated {
             return;
         }
-        if matches!(self.homework.turn, Turn::Taken { .. }) {
+        if matches!(self.homework.presence, StudentPresence::Present { .. }) {
             self.session.claim_lessons(&self.homework.open);
         }
         let run = &self.session.run;

@@ -28,7 +28,7 @@ use std::rc::Rc;
 pub(crate) struct LessonState {
     /// The number of calls of the JavaScript API's `raftbank.run` that are in progress. While there
     /// are any, lessons do not pause between steps.
-    pub(crate) scripted_runs: u32,
+    pub(crate) api_runs: u32,
     /// The error in the last scenario that failed to load.
     pub(super) problem: Option<Rc<Problem>>,
     /// The text that last came from the editor, a file or a script, and not from a link.
@@ -237,11 +237,11 @@ impl Controller {
     /// step.
     pub(super) fn reach_stop(&mut self) {
         // `raftbank.run` does not pause between steps.
-        let is_scripted = self.lessons.scripted_runs > 0;
+        let is_api_running = self.lessons.api_runs > 0;
         let Some(player) = self.session.run.kind.lesson_mut() else { return };
         let before = player.clone();
         let request = match player.on_stop_reached() {
-            PlaybackRequest::Stay if is_scripted => player.proceed(),
+            PlaybackRequest::Stay if is_api_running => player.proceed(),
             request => request,
         };
         match request {
@@ -254,7 +254,7 @@ impl Controller {
                 self.wait_for_reader();
                 return self.load_next_run(next, moment);
             }
-            _ if is_scripted => {}
+            _ if is_api_running => {}
             PlaybackRequest::Rush => self.skip_to_stop(),
             _ => self.wait_for_reader(),
         }
@@ -270,7 +270,7 @@ impl Controller {
             && let Some(player) = self.session.run.kind.lesson_mut()
             && player.observe(self.session.run.branches.shown())
         {
-            if self.lessons.scripted_runs == 0 {
+            if self.lessons.api_runs == 0 {
                 self.wait_for_reader();
             }
             self.save_progress();

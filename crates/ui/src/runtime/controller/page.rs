@@ -3,7 +3,7 @@
 use super::{Controller, Sidebar, Slide};
 use crate::features::attacks;
 use crate::features::banks::SaveStatus;
-use crate::features::branches::Comparison;
+use crate::features::branches::Differences;
 use crate::features::chain_strip::Strip;
 use crate::features::compare::CompareView;
 use crate::features::decisions::{Current, DecisionList};
@@ -40,7 +40,7 @@ pub(crate) struct PageModel {
     pub actions: Option<Rc<Actions>>,
     pub timeline: Rc<TimelineBar>,
     /// The branch of the run that is shown beside the viewed one, and its differences.
-    pub comparison: Option<Rc<Comparison>>,
+    pub branch_differences: Option<Rc<Differences>>,
     /// Compare, which puts Bitcoin's rule beside Raft, while it is shown.
     pub compare: Option<Rc<CompareView>>,
     /// The race, a simulated double-spend attack, while a lesson's step shows it.
@@ -164,7 +164,7 @@ impl Controller {
         match self.session.run.kind {
             RunKind::Compare(..) => {
                 let label = if self.compared_lesson().is_some() { "Lesson" } else { "Bank" };
-                (label, Command::All(vec![uncover, Command::Return]))
+                (label, Command::All(vec![uncover, Command::LeaveRun]))
             }
             RunKind::Lesson(_) => ("Lesson", uncover),
             RunKind::Own | RunKind::Imported(_) | RunKind::Sandbox(_) => ("Bank", uncover),
@@ -188,7 +188,7 @@ impl Controller {
                 .and_then(|_| self.other_student()),
             narration,
             timeline: Rc::new(self.timeline()),
-            comparison: Comparison::of(self.branches()).map(Rc::new),
+            branch_differences: Differences::of(self.branches()).map(Rc::new),
             compare: self.compare_view().map(Rc::new),
             race: self.race_view().map(Rc::new),
             compare_width: self.compare_width(),
@@ -223,7 +223,7 @@ impl Controller {
         if page.narration.has_actions(&run.kind)
             && !self.waits_for_student()
             && !page.has_compare_steps()
-            && page.comparison.is_none()
+            && page.branch_differences.is_none()
         {
             page.actions = Some(Rc::new(Actions::of(self.simulation())));
         }

@@ -1,7 +1,7 @@
 //! Decides what a page continues from the one before it, beside the saved bank. The driver stores it.
 
 use super::Controller;
-use crate::features::attacks::Campaign;
+use crate::features::attacks::Attacks;
 use crate::legacy;
 use crate::model::command::RunId;
 use crate::runtime::session::Route;
@@ -9,7 +9,7 @@ use crate::runtime::session::Route;
 impl Controller {
     /// Follows the address with which the page was loaded, and the run that its entry names.
     pub(crate) fn start_at(&mut self, address: &str, entry: Option<RunId>) -> Route {
-        // The own bank takes up its attacks now, since another run may cover it until the next reload.
+        // The user's bank takes up its attacks now, since another run may cover it until the next reload.
         self.follow_attacks();
         let route = self.session.start_at(address, entry);
         if route == Route::Expired && entry.is_some() {
@@ -50,10 +50,10 @@ impl Controller {
         self.show_notice("the unsaved bank is gone, and you are back at your own bank");
     }
 
-    /// Continues the list of attacks from before the reload. The own bank must be shown.
+    /// Continues the list of attacks from before the reload. The user's bank must be shown.
     pub(crate) fn restore_attacks(&mut self, note: &str) {
         if self.session.saves_live_branch() {
-            self.session.run.attacks = Campaign::after_reload(note, self.simulation().world());
+            self.session.run.attacks = Attacks::after_reload(note, self.simulation().world());
         }
     }
 }

@@ -40,7 +40,7 @@ pub(crate) struct Screen {
     /// the Log lab's run. All other runs share the empty name.
     pub(super) chose_logs: Map<String, bool>,
     /// The parts of the explanation that screen readers have heard last.
-    pub(super) heard: [String; 3],
+    pub(super) announced: [String; 3],
     /// The payment that the tracker shows.
     pub(crate) follower: Follower,
     pub(super) decisions: Latest,
@@ -133,7 +133,7 @@ impl Controller {
     }
 
     /// Closes the open client card on a phone, where it covers the sidebar.
-    pub(super) fn uncover_sheet(&mut self) {
+    pub(super) fn close_card_on_phone(&mut self) {
         if self.is_narrow() {
             self.screen.state.paying = None;
         }

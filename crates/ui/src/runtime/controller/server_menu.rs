@@ -59,7 +59,7 @@ impl Controller {
         let is_inspecting = matches!(layers.at(Level::Selection), Some(Layer::Inspector { .. }))
             && layers.panel().is_none();
         if is_inspecting || !menu.has_actions() {
-            self.uncover_sheet();
+            self.close_card_on_phone();
             self.select(Some(Selection::Server(server)));
         }
         self.screen.server_menu = menu.has_actions().then_some(menu);

@@ -6,7 +6,7 @@ use crate::features::attacks::guide::GuidePage;
 use crate::features::attacks::{Ending, Extent};
 use crate::features::balances::ServerBalances;
 use crate::features::banks::BankList;
-use crate::features::branches::Comparison;
+use crate::features::branches::Differences;
 use crate::features::compare::CompareView;
 use crate::features::hand_in::whose::WhoseWork;
 use crate::features::inspector::Inspector;
@@ -26,7 +26,7 @@ pub(crate) enum Sidebar {
     Panel(OpenPanel),
     WhoseWork(Rc<WhoseWork>),
     /// The differences between two branches that are side by side.
-    Branches(Rc<Comparison>),
+    Branches(Rc<Differences>),
     Tamper(Rc<TamperPanel>),
     Inspector {
         inspector: Rc<Inspector>,
@@ -102,7 +102,7 @@ impl Controller {
             Subject::Message => Sidebar::Message(page.details.inspector.clone()?),
             Subject::Tamper => Sidebar::Tamper(Rc::new(self.tamper_panel()?)),
             Subject::Guide => Sidebar::Guide(Rc::new(self.guide_page()?)),
-            Subject::Branches => Sidebar::Branches(page.comparison.clone()?),
+            Subject::Branches => Sidebar::Branches(page.branch_differences.clone()?),
             Subject::Compare => Sidebar::Compare(page.compare.clone()?),
             Subject::Search => Sidebar::Search(self.search_view()?),
             Subject::Ending => Sidebar::Ending(Rc::new(self.ending())),

@@ -113,7 +113,7 @@ impl Controller {
             return Some(Command::ServerMenu(ServerMenuCommand::Close));
         }
         if state.paying.is_some() {
-            return Some(Command::Pay(None));
+            return Some(Command::ShowPaymentForm(None));
         }
         Some(match self.shown_layers(&narration).next() {
             Some(Layer::Panel(_)) => Command::Show(None),

@@ -43,8 +43,8 @@ impl Controller {
         let narration = self.narration();
         let subject = self.subject(&narration);
         let explanation = self.explanation_in_view(subject, &narration);
-        let is_heard = subject == Subject::Guide || self.has_chosen_decision();
-        self.announce_news(explanation.as_ref().filter(|_| is_heard && !narration.is_lesson()));
+        let is_announced = subject == Subject::Guide || self.has_chosen_decision();
+        self.announce_news(explanation.as_ref().filter(|_| is_announced && !narration.is_lesson()));
         if self.follow_highlights(explanation, &narration) || has_other_views {
             Views::Outdated
         } else {
@@ -78,7 +78,7 @@ impl Controller {
         let has_other_target =
             std::mem::replace(&mut self.screen.state.pointed, pointed) != pointed;
         let emphasis = &mut self.screen.state.emphasis;
-        emphasis.told = self.session.run.attacks.told.clone();
+        emphasis.last_replies = self.session.run.attacks.last_replies.clone();
         emphasis.goal = narration.challenge().and_then(|challenge| challenge.goal);
         emphasis.is_without_terms = step.is_some_and(|step| step.tour.hides_terms);
         // The diagram keeps its layout while an alarm or a notice replaces the lesson's text.

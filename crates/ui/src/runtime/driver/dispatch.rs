@@ -8,7 +8,7 @@ use crate::runtime::controller::{BrowserRequest, Sequel};
 
 impl Driver {
     pub(super) fn dispatch(&mut self, command: Command, runtime: &Runtime) {
-        // `Stage` is a click or a drag in the diagram. It is handled here, because only the painted
+        // A click or a drag in the diagram is handled here, because only the painted
         // diagram knows what is under the pointer.
         if let Command::Diagram(gesture) = command
             && self.handle_gesture(gesture) == Redraw::Diagram

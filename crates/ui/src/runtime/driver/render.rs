@@ -17,7 +17,7 @@ use std::rc::Rc;
 const TOP_SPEED_REFRESH_MS: f64 = 500.0;
 
 /// The same during `raftbank.run`, whose caller only waits for the end.
-const SCRIPT_REFRESH_MS: f64 = 1000.0;
+const API_REFRESH_MS: f64 = 1000.0;
 
 impl Driver {
     /// Paints the diagram, and refreshes the part of the page that is due.
@@ -56,8 +56,8 @@ impl Driver {
     /// from one such frame to the next, so drawing each would take a third of the time. Returns whether
     /// a refresh was due.
     pub(super) fn show_progress(&mut self) -> bool {
-        let is_scripted = self.controller.lessons.scripted_runs > 0;
-        let interval = if is_scripted { SCRIPT_REFRESH_MS } else { TOP_SPEED_REFRESH_MS };
+        let is_api_running = self.controller.lessons.api_runs > 0;
+        let interval = if is_api_running { API_REFRESH_MS } else { TOP_SPEED_REFRESH_MS };
         let is_due = browser::clock_ms() - self.refreshed_ms >= interval;
         if is_due {
             self.refresh();

@@ -37,7 +37,7 @@ impl Runtime {
     pub(crate) async fn run_for(&self, span: Span) {
         let Some(target) = self.wait_for_seek().await.map(|now| now + span) else { return };
         self.with(|driver| {
-            driver.controller.lessons.scripted_runs += 1;
+            driver.controller.lessons.api_runs += 1;
             let _ = driver.controller.resume_lesson();
         });
         while self.with(|driver| driver.controller.run_until(target, TOP_SPEED_WORK_MS))
@@ -50,11 +50,10 @@ impl Runtime {
             }
         }
         self.with(|driver| {
-            driver.controller.lessons.scripted_runs -= 1;
+            driver.controller.lessons.api_runs -= 1;
             // While the run stays at this turn (its count of steps and actions), the timeline does
             // not ask the user to press Play.
-            driver.controller.clock.scripted_turn =
-                Some(driver.controller.simulation().world().turn());
+            driver.controller.clock.api_turn = Some(driver.controller.simulation().world().turn());
             driver.redraw();
         });
         self.yield_to_browser().await;

@@ -46,7 +46,7 @@ pub(crate) enum Output {
 
 /// A bank in `localStorage` that is not the user's own: one of release 0.3.0, or one that cannot be
 /// read. It is listed like any other until it has been archived.
-pub(super) struct Stray {
+pub(super) struct UnlistedBank {
     pub slot: Slot,
     pub entry: Entry,
     pub image: Image,
@@ -76,9 +76,10 @@ impl Session {
     /// Returns one entry for each bank, wherever it is stored.
     pub(super) fn listed_entries(&self) -> impl Iterator<Item = &Entry> {
         let own = &self.own_run().entry;
-        let strays = self.strays.iter().map(|stray| &stray.entry);
-        let strays = strays.filter(move |stray| self.archive.get(&stray.id).is_none());
-        let others = self.archive.entries.iter().chain(strays);
+        let unlisted_banks = self.unlisted_banks.iter().map(|unlisted| &unlisted.entry);
+        let unlisted_banks =
+            unlisted_banks.filter(move |unlisted| self.archive.get(&unlisted.id).is_none());
+        let others = self.archive.entries.iter().chain(unlisted_banks);
         others.filter(move |entry| entry.id != own.id).chain([own])
     }
 
@@ -133,14 +134,14 @@ impl Session {
         while !self.archive.is_waiting()
             && let Some(mut job) = self.jobs.pop_front()
         {
-            self.find_strays();
+            self.find_unlisted_banks();
             let result = match self.run_job(&mut job) {
                 Ok(()) => Ok(()),
                 Err(Stop::Failed(error)) => Err(error),
                 Err(Stop::Waiting) => return self.jobs.push_front(job),
             };
             self.archive.end_job();
-            self.find_strays();
+            self.find_unlisted_banks();
             match (job, result) {
                 (Job::Switch(switch), result) => self.end_switch(switch, result),
                 (Job::Backup(..), result) => self.backup_outcome = Some(result),
@@ -167,7 +168,7 @@ impl Session {
             Job::Save if self.saver.is_saved() => Ok(()),
             Job::Save => {
                 self.saver.storage().ok_or(SessionError::NoAccess)?;
-                self.archive_strays(|slot| slot == Slot::OPEN)?;
+                self.archive_unlisted_banks(|slot| slot == Slot::OPEN)?;
                 Ok(self.save_own()?)
             }
             Job::ArchiveDeleted(image) => self.archive_deleted(image),
@@ -196,31 +197,34 @@ impl Session {
         self.settle_own_name();
         // A bank that cannot be read stays where it is, so that the user can mend it.
         let is_of_0_3 = |slot| slot != Slot::OPEN;
-        self.archive_strays(is_of_0_3)?;
-        for stray in self.strays.iter().filter(|stray| is_of_0_3(stray.slot)) {
-            slots::delete(&mut storage, stray.slot)?;
+        self.archive_unlisted_banks(is_of_0_3)?;
+        for unlisted in self.unlisted_banks.iter().filter(|unlisted| is_of_0_3(unlisted.slot)) {
+            slots::delete(&mut storage, unlisted.slot)?;
         }
         Ok(())
     }
 
-    /// Archives the strays in some slots, unless that was done before.
-    pub(super) fn archive_strays(&mut self, is_chosen: fn(Slot) -> bool) -> Result<(), Stop> {
-        for stray in self.strays.iter().filter(|stray| is_chosen(stray.slot)) {
+    /// Archives the unlisted banks in some slots, unless that was done before.
+    pub(super) fn archive_unlisted_banks(
+        &mut self,
+        is_chosen: fn(Slot) -> bool,
+    ) -> Result<(), Stop> {
+        for unlisted in self.unlisted_banks.iter().filter(|unlisted| is_chosen(unlisted.slot)) {
             self.archive.list()?;
-            if self.archive.get(&stray.entry.id).is_none() {
-                self.archive.put(&stray.entry, Some(&stray.image))?;
+            if self.archive.get(&unlisted.entry.id).is_none() {
+                self.archive.put(&unlisted.entry, Some(&unlisted.image))?;
             }
         }
         Ok(())
     }
 
-    /// Updates [`Self::strays`] from the storage.
-    fn find_strays(&mut self) {
-        let known = std::mem::take(&mut self.strays);
+    /// Updates [`Self::unlisted_banks`] from the storage.
+    fn find_unlisted_banks(&mut self) {
+        let known = std::mem::take(&mut self.unlisted_banks);
         let Some(storage) = self.saver.storage() else { return };
         for (slot, name) in [(Slot::OPEN, "Unreadable bank")].into_iter().chain(LEFT_BANKS) {
-            // While the own bank is saved, it is what the open slot holds. Otherwise anything there
-            // is a stray.
+            // While the user's bank is saved, it is what the open slot holds. Otherwise anything there
+            // is an unlisted bank.
             let is_candidate = match slot {
                 Slot::OPEN => !self.saver.is_saved(),
                 _ => slots::has_bank(&storage, slot),
@@ -229,13 +233,17 @@ impl Session {
             let Some(image) = image.filter(|image| !image.is_empty()) else { continue };
             // Describing a bank starts its servers, so that is done only once.
             let id = id_of(&image);
-            let described = match known.iter().find(|stray| stray.entry.id == id) {
-                Some(stray) => stray.entry.clone(),
+            let described = match known.iter().find(|unlisted| unlisted.entry.id == id) {
+                Some(unlisted) => unlisted.entry.clone(),
                 None => bank::describe(image.clone()),
             };
             // The name is chosen each time, because the archive may have answered since.
             let name = names::free(name, &self.taken_names(&id, true));
-            self.strays.push(Stray { slot, entry: Entry { id, name, ..described }, image });
+            self.unlisted_banks.push(UnlistedBank {
+                slot,
+                entry: Entry { id, name, ..described },
+                image,
+            });
         }
     }
 
@@ -246,10 +254,10 @@ impl Session {
             return Ok((own.entry.clone(), own.image()?));
         }
         self.saver.storage().ok_or(SessionError::NoAccess)?;
-        let stray = self.strays.iter().find(|stray| stray.entry.id == *id);
-        match (self.archive.get(id).cloned(), stray) {
+        let unlisted = self.unlisted_banks.iter().find(|unlisted| unlisted.entry.id == *id);
+        match (self.archive.get(id).cloned(), unlisted) {
             (Some(entry), _) => Ok((entry, self.archive.read(id)?)),
-            (None, Some(stray)) => Ok((stray.entry.clone(), stray.image.clone())),
+            (None, Some(unlisted)) => Ok((unlisted.entry.clone(), unlisted.image.clone())),
             (None, None) => Err(SessionError::UnknownBank.into()),
         }
     }
@@ -267,12 +275,12 @@ impl Session {
         }
         self.saver.storage().ok_or(SessionError::NoAccess)?;
         self.archive.list()?;
-        self.archive_strays(|_| true)?;
+        self.archive_unlisted_banks(|_| true)?;
         let entry = self.archive.get(id).ok_or(SessionError::UnknownBank)?;
         self.archive.put(&Entry { name, ..entry.clone() }, None)
     }
 
-    /// Deletes a bank wherever it is: in the archive, among the strays, or open.
+    /// Deletes a bank wherever it is: in the archive, among the unlisted banks, or open.
     fn delete(&mut self, id: &BankId) -> Result<(), Stop> {
         let mut storage = self.saver.storage().ok_or(SessionError::NoAccess)?;
         if self.archive.get(id).is_some() {
@@ -280,8 +288,9 @@ impl Session {
         }
         self.archive.check_writes()?;
         self.forget_undo_to(id);
-        if let Some(stray) = self.strays.iter().find(|stray| stray.entry.id == *id) {
-            let slot = stray.slot;
+        if let Some(unlisted) = self.unlisted_banks.iter().find(|unlisted| unlisted.entry.id == *id)
+        {
+            let slot = unlisted.slot;
             slots::delete(&mut storage, slot)?;
             // That bank was the reason why the user's own one is not saved. If saving fails now,
             // the reason is a lack of room, so that warning is set first. Success clears it.
@@ -306,7 +315,7 @@ impl Session {
         // The journal keeps a bank that `localStorage` has lost until another is saved. It would
         // bring this one back at the next visit.
         let was_lost = self.saver.reason() == Some(&Banner::Emptied)
-            && self.strays.iter().all(|stray| stray.slot != Slot::OPEN);
+            && self.unlisted_banks.iter().all(|unlisted| unlisted.slot != Slot::OPEN);
         let saves_next = was_saved || was_lost;
         if saves_next {
             self.saver.warn(Banner::NoRoom);

@@ -47,7 +47,7 @@ impl Session {
         Some(banner)
     }
 
-    /// Adds a banner about the own bank, to be shown with it.
+    /// Adds a banner about the user's bank, to be shown with it.
     pub(crate) fn report(&mut self, banner: Banner) {
         self.own_bank().sticky_banners.push(banner);
     }

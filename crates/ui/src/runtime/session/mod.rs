@@ -62,7 +62,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::timeline::Speed;
 use crate::model::command::BankId;
 use archive::Archive;
-use banks::{Job, Stray};
+use banks::{Job, UnlistedBank};
 use kept::KeptRuns;
 use navigation::Navigation;
 use raftbank_bank::base::Identity;
@@ -88,7 +88,7 @@ pub(crate) struct Session {
     saver: Saver,
     archive: Archive,
     /// The banks in `localStorage` that are not the user's own, and have yet to be archived.
-    strays: Vec<Stray>,
+    unlisted_banks: Vec<UnlistedBank>,
     jobs: VecDeque<Job>,
     outputs: Vec<Output>,
     /// The switch that ended last, unless it was cancelled.
@@ -175,7 +175,7 @@ impl Session {
             suspended: None,
             saver,
             archive: Archive::default(),
-            strays: Vec::new(),
+            unlisted_banks: Vec::new(),
             jobs: VecDeque::new(),
             outputs: Vec::new(),
             last_switch: None,
@@ -241,7 +241,7 @@ impl Session {
         self.own_bank().update_entry();
     }
 
-    /// Returns whether the own bank is shown although another tab has taken it over.
+    /// Returns whether the user's bank is shown although another tab has taken it over.
     pub(crate) fn is_stale(&self) -> bool {
         self.run.kind.is_own() && self.saver.is_superseded()
     }
@@ -251,14 +251,14 @@ impl Session {
         std::mem::take(&mut self.has_switched)
     }
 
-    /// Sets the speed that the user has chosen, for the shown run and for the own bank.
+    /// Sets the speed that the user has chosen, for the shown run and for the user's bank.
     pub(crate) fn choose_speed(&mut self, speed: Speed) {
         self.run.speed = speed;
         self.run.script.has_user_speed = true;
         self.own_bank().speed = speed;
     }
 
-    /// Shows an imported run, and suspends the own bank.
+    /// Shows an imported run, and suspends the user's bank.
     pub(crate) fn show_imported(&mut self, history: History, kind: RunKind) {
         let mut run = OpenRun { speed: self.speed_for(&kind), kind, ..OpenRun::new(history) };
 
@@ -287,7 +287,7 @@ impl Session {
     }
 
     fn show_import(&mut self, mut run: OpenRun) {
-        // Banners about the own bank stay with it.
+        // Banners about the user's bank stay with it.
         run.sticky_banners.extend(
             self.run.sticky_banners.iter().find(|banner| **banner == Banner::NewVersion).cloned(),
         );
@@ -298,7 +298,7 @@ impl Session {
         self.suspended.get_or_insert(before);
     }
 
-    /// Returns from an imported run to the own bank.
+    /// Returns from an imported run to the user's bank.
     pub(crate) fn close_imported(&mut self) {
         if let Some(own) = self.suspended.take() {
             let left = self.switch_to(*own);
@@ -365,7 +365,7 @@ impl Session {
             run.id.get_or_insert_with(|| self.new_run_id());
         }
         let mut before = std::mem::replace(&mut self.run, run);
-        // The own bank stays open below an imported run, so only a change of bank keeps it.
+        // The user's bank stays open below an imported run, so only a change of bank keeps it.
         if !before.kind.is_own() {
             self.keep(&mut before);
         }

@@ -4,7 +4,7 @@ use super::archive::to_json;
 use super::bank::{self, ENTRY_KEY};
 use super::slots::{self, Slot};
 use super::storage::Storage;
-use crate::features::attacks::Campaign;
+use crate::features::attacks::Attacks;
 use crate::features::banks::Entry;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::run_kind::RunKind;
@@ -27,7 +27,7 @@ use std::collections::VecDeque;
 
 /// A run that is open in the tab: the user's own bank, a lesson, or a run from a link or a file.
 pub(crate) struct OpenRun {
-    /// An imported run gets its id when it is shown, and the own bank when it is kept.
+    /// An imported run gets its id when it is shown, and the user's bank when it is kept.
     pub id: Option<RunId>,
     pub branches: Branches,
     /// The branches with actions of the visitor that no saved bank holds.
@@ -66,7 +66,7 @@ pub(crate) struct OpenRun {
     pub sticky_banners: Vec<Banner>,
     pub arrival: Arrival,
     /// The state of *Your attacks*.
-    pub(crate) attacks: Campaign,
+    pub(crate) attacks: Attacks,
 }
 
 /// The work that is left to the controller when a run is shown for the first time.
@@ -105,7 +105,7 @@ impl OpenRun {
             lag: LagMeter::default(),
             sticky_banners: Vec::new(),
             arrival: Arrival::default(),
-            attacks: Campaign::default(),
+            attacks: Attacks::default(),
         }
     }
 

@@ -8,10 +8,10 @@
 //! killed browser can take `localStorage` back in time, and the older state then becomes a separate
 //! bank.
 //!
-//! A *stray* is a bank in `localStorage` that is unreadable, or left by release 0.3.0.
+//! An *unlisted* bank is one in `localStorage` that is unreadable, or left by release 0.3.0.
 
 use super::archive::Stop;
-use super::banks::{Job, Output, Stray};
+use super::banks::{Job, Output, UnlistedBank};
 use super::slots::{self, ExchangeError, Slot};
 use super::undo::{Fate, LeftBank};
 use super::{LoadTicket, OpenRun, Session, SessionError, Storage, Undo, bank, names};
@@ -84,7 +84,7 @@ impl Session {
         // Everything that the exchange will overwrite has to be in the archive.
         let left_image = self.own_run().image()?;
         let fate = self.archive_own(&left_image)?;
-        self.archive_strays(|slot| slot == Slot::OPEN)?;
+        self.archive_unlisted_banks(|slot| slot == Slot::OPEN)?;
 
         // The exchange is the last step that can fail.
         let (entry, image) = self.describe_target(&switch.target, fate)?;
@@ -226,11 +226,12 @@ impl Session {
 
     /// Removes the keys of release 0.3.0 from which the open bank was read, if it was.
     fn forget_stray_copy(&mut self) {
-        let is_source =
-            |stray: &&Stray| stray.slot != Slot::OPEN && stray.entry.id == self.run.entry.id;
+        let is_source = |unlisted: &&UnlistedBank| {
+            unlisted.slot != Slot::OPEN && unlisted.entry.id == self.run.entry.id
+        };
         let Some(mut storage) = self.saver.storage() else { return };
-        if let Some(stray) = self.strays.iter().find(is_source) {
-            let _ = slots::delete(&mut storage, stray.slot);
+        if let Some(unlisted) = self.unlisted_banks.iter().find(is_source) {
+            let _ = slots::delete(&mut storage, unlisted.slot);
         }
     }
 

@@ -63,7 +63,7 @@ pub(crate) fn sandbox(title: &str, send: &Callback<Command>) -> Html {
     html! {
         <p class="sandbox">
             <b>{ title.to_owned() }</b>{ " " }
-            <button type="button" class="why" onclick={press(send, Command::Return)}>{ "Back to your bank" }</button>
+            <button type="button" class="why" onclick={press(send, Command::LeaveRun)}>{ "Back to your bank" }</button>
         </p>
     }
 }

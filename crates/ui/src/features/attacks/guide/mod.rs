@@ -40,11 +40,11 @@ pub(crate) struct Guide {
     step: Option<Kind>,
     /// The number of actions that the run had at the press.
     actions_before: usize,
-    said: Option<Said>,
+    page: Option<Page>,
 }
 
 #[derive(Debug)]
-enum Said {
+enum Page {
     Moment {
         moment: Moment,
         explanation: Explanation,
@@ -74,17 +74,17 @@ pub(crate) struct GuidePage {
 impl Guide {
     /// Starts to explain a bank's first election.
     pub(crate) fn opening() -> Self {
-        Self { step: None, actions_before: 0, said: None }
+        Self { step: None, actions_before: 0, page: None }
     }
 
     pub(crate) fn for_step(kind: Kind, world: &World) -> Self {
-        Self { step: Some(kind), actions_before: world.actions().len(), said: None }
+        Self { step: Some(kind), actions_before: world.actions().len(), page: None }
     }
 
     /// Takes up a page again, as the result of its step.
     pub(crate) fn resting_at(page: &GuidePage) -> Self {
         let step = page.begun.checked_sub(1).map(|position| SEQUENCE[position]);
-        Self { step, actions_before: 0, said: Some(Said::Result(page.explanation.clone())) }
+        Self { step, actions_before: 0, page: Some(Page::Result(page.explanation.clone())) }
     }
 
     pub(crate) fn step(&self) -> Option<Kind> {
@@ -93,16 +93,16 @@ impl Guide {
 
     /// Whether it explains a step that has no result yet.
     pub(crate) fn is_in_step(&self) -> bool {
-        self.step.is_some() && !matches!(self.said, Some(Said::Result(_)))
+        self.step.is_some() && !matches!(self.page, Some(Page::Result(_)))
     }
 
     /// Moves on to the moment that has come, at the real time `now_ms`. The last one stays until the
     /// result.
     pub(crate) fn follow(&mut self, scene: &Scene, now_ms: f64) {
         let moment_in = |world: &World| Moment::of(self.step, self.actions_before, scene, world);
-        let before = match &self.said {
-            Some(Said::Result(_)) => return,
-            Some(Said::Moment { moment, .. }) => Some(*moment),
+        let before = match &self.page {
+            Some(Page::Result(_)) => return,
+            Some(Page::Moment { moment, .. }) => Some(*moment),
             None => None,
         };
         let world = scene.simulation.world();
@@ -117,18 +117,18 @@ impl Guide {
         });
         let explanation = script::explain(moment, world);
         let read_at_ms = now_ms + explanation.reading_ms();
-        self.said = Some(Said::Moment { moment, explanation, read_at_ms, ends_at });
+        self.page = Some(Page::Moment { moment, explanation, read_at_ms, ends_at });
     }
 
     /// Words the step's result. `row` is the step's entry in *Your attacks*, if it has one.
     pub(crate) fn finish(&mut self, scene: &Scene, row: Option<&Row>) {
         let Some(kind) = self.step else { return };
-        self.said = results::explain(kind, self.actions_before, scene, row).map(Said::Result);
+        self.page = results::explain(kind, self.actions_before, scene, row).map(Page::Result);
     }
 
     /// Returns the real time at which the present moment has been read, in milliseconds.
     pub(crate) fn read_at_ms(&self) -> Option<f64> {
-        if let Said::Moment { read_at_ms, .. } = self.said.as_ref()? {
+        if let Page::Moment { read_at_ms, .. } = self.page.as_ref()? {
             Some(*read_at_ms)
         } else {
             None
@@ -137,19 +137,19 @@ impl Guide {
 
     /// Returns the virtual time at which the present moment ends, if that is known.
     pub(crate) fn ends_at(&self) -> Option<Time> {
-        if let Said::Moment { ends_at, .. } = self.said.as_ref()? { *ends_at } else { None }
+        if let Page::Moment { ends_at, .. } = self.page.as_ref()? { *ends_at } else { None }
     }
 
     pub(crate) fn explanation(&self) -> Option<&Explanation> {
-        let (Said::Moment { explanation, .. } | Said::Result(explanation)) = self.said.as_ref()?;
+        let (Page::Moment { explanation, .. } | Page::Result(explanation)) = self.page.as_ref()?;
         Some(explanation)
     }
 
     pub(crate) fn page(&self, tampering: Option<&Tampering>) -> Option<GuidePage> {
         let all_steps = || format!("{} steps", capitalize(&number(SEQUENCE.len())));
         let is_preparing = matches!(
-            self.said,
-            Some(Said::Moment { moment: Moment::Restart(_) | Moment::Settling, .. })
+            self.page,
+            Some(Page::Moment { moment: Moment::Restart(_) | Moment::Settling, .. })
         );
         Some(GuidePage {
             count: self.step.map_or_else(all_steps, Kind::count),

@@ -133,7 +133,7 @@ fn account(account: &Account, pointed: Option<Target>, send: Option<&Callback<Co
     match send {
         Some(send) => html! {
             <button type="button" {class} title="Pay, or check the balance" data-client={account.client.to_string()}
-                onclick={press(send, Command::Pay(Some(account.client)))}>{ content }</button>
+                onclick={press(send, Command::ShowPaymentForm(Some(account.client)))}>{ content }</button>
         },
         None => html! { <p {class}>{ content }</p> },
     }

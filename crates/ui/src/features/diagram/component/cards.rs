@@ -25,7 +25,7 @@ pub(crate) struct Props {
 pub(crate) fn ClientCard(Props { card, send }: &Props) -> Html {
     let (mark, place) = &**card;
     let (client, text) = (mark.id, CardText::of(mark, place));
-    let open = Command::Pay(Some(client));
+    let open = Command::ShowPaymentForm(Some(client));
     let (balance, font_size) = &text.balance;
     let balance = html! { <b class={classes!(mark.is_pointed.then_some("is-pointed"))} ~style={format!("font-size:{}rem", hundredths(font_size / 16.0))}>{ balance }</b> };
     let class = classes!(

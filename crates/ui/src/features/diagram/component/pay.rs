@@ -79,7 +79,7 @@ pub(crate) fn PayCard(props: &Props) -> Html {
             send.emit(Command::Act(Action::Submit { client, operation, via }));
             // The form must not hide the payment's progress.
             if is_overlay && operation != Operation::Balance {
-                send.emit(Command::Pay(None));
+                send.emit(Command::ShowPaymentForm(None));
             }
         },
     );
@@ -114,7 +114,7 @@ pub(crate) fn PayCard(props: &Props) -> Html {
     });
     let close = on((send.clone(), is_closing), |(send, is_closing), ()| {
         is_closing.replace(true);
-        send.emit(Command::Pay(None));
+        send.emit(Command::ShowPaymentForm(None));
     });
     let onkeydown = on(close.clone(), |close, event: KeyboardEvent| {
         if event.key() == "Escape" {

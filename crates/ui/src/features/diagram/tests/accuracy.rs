@@ -10,6 +10,7 @@ use crate::model::{queries, standing};
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::{AccountId, ClientId, Endpoint, Rule, Rules};
 use raftbank_raft::Role;
+use std::assert_matches;
 
 fn pay(simulation: &mut Simulation, amount: u64) {
     let client = ClientId::new(1).expect("there is a first client");
@@ -196,7 +197,7 @@ fn a_dragged_server_joins_a_group_or_is_isolated() {
     assert_eq!(diagram(&simulation).groups.len(), 1);
     assert!(queries::can_talk(simulation.world(), old, with));
     let parts = diagram(&simulation).regroup(simulation.world(), position(old), Destination::Alone);
-    assert!(matches!(&parts[..], [Action::Partition { .. }]), "{parts:?}");
+    assert_matches!(&parts[..], [Action::Partition { .. }], "{parts:?}");
 }
 
 #[test]

@@ -31,7 +31,10 @@ pub(crate) fn of(simulation: &Simulation, id: ClientId) -> Inspector {
     facts.extend(soon.map(|soon| fact("Pending balance", soon.to_string())));
     let check = Action::Submit { client: id, operation: Operation::Balance, via: None };
     let mut buttons = vec![
-        ActionButton { key: Some("P"), ..ActionButton::show("Pay", vec![Command::Pay(Some(id))]) },
+        ActionButton {
+            key: Some("P"),
+            ..ActionButton::show("Pay", vec![Command::ShowPaymentForm(Some(id))])
+        },
         ActionButton::act("Check balance", vec![check]),
     ];
     buttons.retain(|button| is_possible(world, button));

@@ -12,6 +12,7 @@ use raftbank_bank::base::{Index, Span};
 use raftbank_bank::disk::MemoryDisk;
 use raftbank_scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::history::Moment;
+use std::assert_matches;
 
 fn tour_text() -> &'static str {
     library::find(TOUR).expect("the tour exists").text()
@@ -351,7 +352,7 @@ fn only_the_visitor_replaces_a_bank_that_is_beyond_repair() {
 
     let simulation = visit.branches.shown();
     assert_eq!(visit.player.clone().back(simulation), PlaybackRequest::Play);
-    assert!(matches!(visit.player.restart(simulation), PlaybackRequest::From(_)));
+    assert_matches!(visit.player.restart(simulation), PlaybackRequest::From(_));
     assert!(Visit::load(visit.player).feedback().starts_with("This is a new bank"));
 }
 

@@ -10,6 +10,7 @@ use expect_test::expect;
 use raftbank_bank::base::Rules;
 use raftbank_bank::client::Status;
 use raftbank_sim::sim::swarm;
+use std::assert_matches;
 use test_effort::effort;
 
 #[test]
@@ -74,7 +75,7 @@ fn the_number_of_points_is_bounded_at_any_zoom() {
     assert!(near.charts[3].at(Time(199_000_000)).is_some(), "heartbeats never stop");
     let drawing = near.draw(Size { width: 1464.0, height: 350.0 }, None);
     assert_eq!((drawing.plots.len(), drawing.height), (6, 350.0));
-    assert!(matches!(drawing.target_at(300.0, 90.0), Some(Target::Moment(_))));
+    assert_matches!(drawing.target_at(300.0, 90.0), Some(Target::Moment(_)));
 }
 
 fn waiting(charts: &Charts) -> &Chart {

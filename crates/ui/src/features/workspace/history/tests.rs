@@ -5,6 +5,7 @@ use crate::features::workspace::axis::drawing::TimeView;
 use crate::features::workspace::testing::{Bank, act, advance, bank, from_scenario};
 use crate::model::workspace::axis::{Target, View};
 use expect_test::expect;
+use std::assert_matches;
 
 /// Builds the view model for the whole run.
 fn whole(bank: &Bank) -> History {
@@ -73,7 +74,7 @@ fn each_operation_takes_effect_within_its_bar() {
     }
     advance(&mut bank, 4000);
     let history = whole(&bank);
-    assert!(matches!(history.verdict, Verdict::Linearizable(_)), "{:?}", history.verdict);
+    assert_matches!(history.verdict, Verdict::Linearizable(_), "{:?}", history.verdict);
     let all: Vec<&Operation> =
         history.clients.iter().flat_map(|client| &client.operations).collect();
     let effective = all.iter().filter_map(|operation| Some((operation, operation.found.effect?)));
@@ -100,7 +101,7 @@ fn a_stale_read_is_shown_with_its_witness() {
 #[test]
 fn a_double_payment_is_shown_at_the_balance_that_reveals_it() {
     let text = include_str!("../../../../../../tests/data/rules/exactly_once.txt");
-    assert!(matches!(whole(&from_scenario(text)).verdict, Verdict::Linearizable(1)));
+    assert_matches!(whole(&from_scenario(text)).verdict, Verdict::Linearizable(1));
     let history = whole(&from_scenario(&format!("{text}\nBob: balance\nrun until Bob answered")));
     let Verdict::Broken { request, .. } = history.verdict else { panic!("{:?}", history.verdict) };
     let mut all = history.clients.iter().flat_map(|client| &client.operations);

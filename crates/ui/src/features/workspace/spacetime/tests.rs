@@ -9,6 +9,7 @@ use crate::model::layers::Layer;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::axis::{Target, View, Window, source};
 use expect_test::expect;
+use std::assert_matches;
 
 const SIZE: Size = Size { width: 960.0, height: 352.0 };
 
@@ -81,9 +82,9 @@ fn clicking_a_message_selects_its_payload_and_highlights_related_messages() {
     let first = |kind: Kind| shown.messages.iter().find(|message| message.kind == kind);
     let request = first(Kind::Payment).expect("Alice sent a request");
     let selection = selection_of(source(&bank), request.id).expect("it carries her request");
-    assert!(matches!(selection, Selection::Request(_)));
+    assert_matches!(selection, Selection::Request(_));
     let block = first(Kind::Block).expect("the block was replicated");
-    assert!(matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..))));
+    assert_matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..)));
     let watch = UiState::with([Layer::inspector(selection)]);
     let selected = diagram(&bank, &watch);
     let selected = selected.messages.iter().filter(|message| message.is_selected);
@@ -153,7 +154,7 @@ fn keyboard_and_pointer_reach_every_target() {
     assert_eq!(drawing.next_target(target, true), None);
     let spot = drawing.spots[0];
     assert!(drawing.target_at(spot.from.0, spot.from.1).is_some());
-    assert!(matches!(drawing.target_at(500.0, 5.0), Some(Target::Moment(_))), "above the lanes");
+    assert_matches!(drawing.target_at(500.0, 5.0), Some(Target::Moment(_)), "above the lanes");
 }
 
 #[test]

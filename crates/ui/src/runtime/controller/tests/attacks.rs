@@ -121,7 +121,7 @@ fn an_example_stands_in_for_a_bank_that_cannot_take_an_attack() {
         assert!(tab.view().sidebar.contains("An unsaved example, because your bank"));
         tab.follow(PRESSES - 2);
         assert_eq!(tab.ending().unwrap().headline, VERDICT);
-        assert_eq!(tab.world().actions().len(), 1, "the own bank has only the first payment");
+        assert_eq!(tab.world().actions().len(), 1, "the user's bank has only the first payment");
     }
 }
 
@@ -247,9 +247,10 @@ fn a_card_keeps_its_last_reply_across_reloads() {
         tab.settle();
     }
     let cards = |tab: &Tab| {
-        let told = &tab.controller.screen.state.emphasis.told;
+        let last_replies = &tab.controller.screen.state.emphasis.last_replies;
         Vec::from_iter(tab.world().clients().map(|client| {
-            Account::of(tab.controller.simulation(), client.id()).lines(None, told)[0].to_string()
+            Account::of(tab.controller.simulation(), client.id()).lines(None, last_replies)[0]
+                .to_string()
         }))
     };
     let before = cards(&tab);

@@ -10,6 +10,7 @@ use crate::model::selection::Panel;
 use crate::platform::address::Tool;
 use crate::runtime::controller::Controller;
 use crate::testing::at;
+use std::assert_matches;
 
 fn in_steps() -> Controller {
     let mut controller = open();
@@ -24,7 +25,7 @@ fn compare_opens_paused_at_the_end_of_its_first_step() {
     assert!(!controller.is_playing());
     let view = controller.compare_view().unwrap();
     assert_eq!(view.options.step, Some(0));
-    assert!(matches!(view.content, Content::Ready(_)));
+    assert_matches!(view.content, Content::Ready(_));
 }
 
 #[test]
@@ -67,7 +68,7 @@ fn comparing_the_own_bank_works_on_a_copy() {
     controller.skip_ms(500);
     assert_eq!(controller.now(), at(1_500));
 
-    controller.send(Command::Return);
+    controller.send(Command::LeaveRun);
     assert_eq!(controller.now(), at(1_000));
     assert!(controller.simulation().world().actions().is_empty());
 }
@@ -115,6 +116,6 @@ fn the_race_stays_open_while_it_is_shared() {
     controller.send(Command::Race(None));
     controller.send(Command::Show(Some(Panel::Share)));
     let page = controller.page();
-    assert!(matches!(page.tool, Some(Tool::Race(_))));
+    assert_matches!(page.tool, Some(Tool::Race(_)));
     assert_eq!(page.state.layers.panel(), Some(Panel::Share));
 }

@@ -9,6 +9,7 @@ use crate::model::shortcuts::Stride;
 use raftbank_bank::base::{Rule, ServerId};
 use raftbank_scenario::Target;
 use raftbank_sim::sim::Config;
+use std::assert_matches;
 use test_effort::effort;
 
 const STEP: Command = Command::Step(Stride::Decision);
@@ -99,9 +100,7 @@ fn a_stale_candidate_is_refused_for_its_log() {
         "S2 refuses to vote for S3. S3’s log ends at block 2, and S2’s at block 3 of the same term. \
          As leader, S3 could erase committed payments."
     );
-    assert!(
-        matches!(tab.controller.page().state.pointed, Some(Target::Copy(id, _)) if id == server(3))
-    );
+    assert_matches!(tab.controller.page().state.pointed, Some(Target::Copy(id, _)) if id == server(3));
     let bank = tab.controller.simulation();
     let labelled = labels::choose(bank.world(), &[]).into_iter();
     let mut reasons = labelled.filter_map(|message| labels::refusal(bank, message));

@@ -173,7 +173,7 @@ fn a_look_at_something_else_only_covers_the_guide() {
         (Command::Select(Some(Selection::Server(server))), Command::Select(None)),
         (Command::Tamper(TamperCommand::Begin(server, Index(2))), Command::Select(None)),
         (Command::Shortcut(Shortcut::Why, None), Command::Shortcut(Shortcut::Back, None)),
-        (Command::OpenLesson(TOUR), Command::Return),
+        (Command::OpenLesson(TOUR), Command::LeaveRun),
     ] {
         tab.send(look.clone());
         tab.frame(0.0);

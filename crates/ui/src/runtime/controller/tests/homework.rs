@@ -16,7 +16,7 @@ use crate::model::hand_in::{HandInCommand, HandInForm, WorkbookCommand};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::work::WorkStore;
-use crate::runtime::controller::turn::Turn;
+use crate::runtime::controller::presence::StudentPresence;
 use crate::runtime::controller::{Controller, Start};
 use raftbank_bank::base::Span;
 use raftbank_scenario::library::{self, LOSE_MONEY, TOUR};
@@ -71,7 +71,7 @@ impl Browser {
 impl Controller {
     fn continue_last_work(&mut self) {
         self.sync_homework();
-        if self.homework.turn == Turn::Undecided {
+        if self.homework.presence == StudentPresence::Unknown {
             self.begin_turn(self.homework.open.clone());
         }
     }

@@ -137,14 +137,14 @@ fn a_challenge_that_is_opened_again_has_its_moves_until_it_is_started_again() {
     tab.send(act("pause S1"));
     let before = runs(&tab);
     for _ in 0..2 {
-        tab.send(Command::Return);
+        tab.send(Command::LeaveRun);
         tab.send(CHALLENGE);
         assert_eq!(runs(&tab), before);
     }
 
     tab.send(Command::Lesson(LessonCommand::Again));
     assert_eq!(runs(&tab), start);
-    tab.send(Command::Return);
+    tab.send(Command::LeaveRun);
     tab.send(CHALLENGE);
     assert_eq!(runs(&tab), start);
 }
@@ -197,7 +197,7 @@ fn a_storage_without_room_gets_the_runs_that_fit_and_a_lost_move_is_reported() {
         (tab.controller.session.store_runs("#guest", None, write), stored.take())
     };
     let mut tab = shared_with_moves();
-    tab.send(Command::Return);
+    tab.send(Command::LeaveRun);
     let (_, shared) = store(&mut tab, usize::MAX);
     assert!(!store(&mut tab, shared.len() - 1).0);
 

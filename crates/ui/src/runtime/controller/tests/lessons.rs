@@ -9,6 +9,7 @@ use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::runtime::controller::{Effect, Start};
 use raftbank_scenario::library::TOUR;
+use std::assert_matches;
 
 /// A lesson with four steps.
 const TERMS: &str = "terms";
@@ -78,7 +79,7 @@ fn a_slow_machine_shows_the_bank_until_the_lesson_has_loaded() {
 fn a_lesson_that_cannot_be_fetched_leaves_only_a_banner() {
     let mut controller = open();
     controller.receive_lesson(TERMS, None, Start::At(0));
-    assert!(matches!(controller.session.run.sticky_banners[..], [Banner::NoLesson { .. }]));
+    assert_matches!(controller.session.run.sticky_banners[..], [Banner::NoLesson { .. }]);
     assert!(controller.session.run.kind.is_own());
 }
 

@@ -86,7 +86,7 @@ fn a_lesson_opens_at_auto_speed() {
     controller.send(Command::Speed(11));
     controller.open_lesson("who_may_lead", 0);
     assert_eq!(controller.session.run.speed, Speed::Auto);
-    controller.send(Command::Return);
+    controller.send(Command::LeaveRun);
     assert_eq!(controller.session.run.speed, Speed::Fixed(11));
 }
 

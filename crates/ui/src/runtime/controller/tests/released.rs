@@ -13,6 +13,7 @@ use crate::runtime::session::tests::browser::{Site, released};
 use raftbank_bank::base::{Index, Revision, ServerId, Term, Time};
 use raftbank_scenario::{Scenario, Target, TextOrigin};
 use serde_json::{Value, json};
+use std::assert_matches;
 
 const RELEASE: &str = "d0325c0d";
 
@@ -146,7 +147,7 @@ fn the_downloaded_bank_continues_its_lineage_and_agrees_with_its_receipts() {
 #[test]
 fn the_lesson_keeps_its_fingerprint_its_pointers_and_its_labels() {
     let (text, link) = (sample("lesson.txt"), sample("lesson.link"));
-    assert!(matches!(LinkTarget::of(link.trim()), Some(LinkTarget::Text(_, Revision(8)))));
+    assert_matches!(LinkTarget::of(link.trim()), Some(LinkTarget::Text(_, Revision(8))));
     assert_eq!(Scenario::parse(&text).unwrap().fingerprint(), "856b1cbf8707545a");
 
     let mut tab = Tab::open(signed(3), 1);

@@ -41,7 +41,7 @@ impl View {
             page.state.layers.tampering().is_some(),
             page.details.logs.is_some(),
             page.compare.as_ref().map(|view| view.options),
-            page.comparison.is_some(),
+            page.branch_differences.is_some(),
             controller.session.listing().open,
         );
         let mut view = Self { surroundings: format!("{surroundings:?}"), ..Self::default() };
@@ -53,7 +53,7 @@ impl View {
             view.show(&row.result.to_string());
         }
         if page.sandbox_line().is_some() {
-            view.offer("Back to your bank", Command::Return);
+            view.offer("Back to your bank", Command::LeaveRun);
         }
         view.read_sidebar(&page);
         if let Some(next) = page.attacks.as_ref().and_then(|panel| panel.next.as_ref()) {
@@ -97,7 +97,7 @@ impl View {
                     view.options.step.map(|step| step + 1).filter(|next| *next < STEPS.len());
                 self.offer("Go on", next.map(|next| Command::Compare(CompareCommand::Step(next))));
                 // The top bar has this one.
-                self.offer("Leave", Command::Return);
+                self.offer("Leave", Command::LeaveRun);
             }
             Sidebar::Search(view) => {
                 self.offer_all(&view.footer.buttons);
@@ -159,7 +159,7 @@ impl View {
 
     fn offer_exit(&mut self, title: &Title) {
         if let Some(exit) = title.exit.clone() {
-            self.offer(if exit == Command::Return { "Leave" } else { "Close" }, exit);
+            self.offer(if exit == Command::LeaveRun { "Leave" } else { "Close" }, exit);
         }
     }
 

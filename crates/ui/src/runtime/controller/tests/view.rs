@@ -14,13 +14,14 @@ use crate::platform::address::{Display, Tool};
 use crate::platform::screen_size::ScreenSize;
 use crate::runtime::controller::Effect;
 use raftbank_scenario::library::TOUR;
+use std::assert_matches;
 
 fn select_server() -> Command {
     Command::Select(Some(Selection::Server("S1".parse().unwrap())))
 }
 
 fn open_payment_form() -> Command {
-    Command::Pay(Some("Alice".parse().unwrap()))
+    Command::ShowPaymentForm(Some("Alice".parse().unwrap()))
 }
 
 #[test]
@@ -108,7 +109,7 @@ fn presentation_mode_clears_the_selection_and_goes_into_the_address() {
     controller.send(Command::Display(Display::Lecture));
     assert_eq!(controller.screen.display, Display::Lecture);
     assert_eq!(controller.layers().selection(), None);
-    assert!(matches!(controller.effects.back(), Some(Effect::ShowDisplay)));
+    assert_matches!(controller.effects.back(), Some(Effect::ShowDisplay));
 }
 
 #[test]
@@ -135,7 +136,7 @@ fn the_senders_words_come_before_the_alarm_of_a_shared_failure() {
     let mut tab = super::tab::Tab::open(super::tab::signed(3), 7);
     let mut run = failure.to_run();
     tab.import(&run.to_json(), Origin::Link);
-    assert!(matches!(*tab.controller.page().narration, Narration::Alarm(_)));
+    assert_matches!(*tab.controller.page().narration, Narration::Alarm(_));
 
     run.name = Some("Paid twice".to_owned());
     run.initial_view.caption = Some("Watch Bob’s balance".to_owned());
@@ -144,5 +145,5 @@ fn the_senders_words_come_before_the_alarm_of_a_shared_failure() {
     assert!(sidebar.contains("Paid twice") && sidebar.contains("Watch Bob’s balance"), "{sidebar}");
     tab.press("Watch");
     tab.wait(200);
-    assert!(matches!(*tab.controller.page().narration, Narration::Alarm(_)));
+    assert_matches!(*tab.controller.page().narration, Narration::Alarm(_));
 }

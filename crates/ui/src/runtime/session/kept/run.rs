@@ -34,9 +34,9 @@ pub(crate) struct KeptRun {
 pub(crate) enum WayBack {
     /// An entry of the history names it, so Back, Forward or a reload opens it.
     Entry,
-    /// It is a branch of the own bank that was on screen, so the next page opens it.
+    /// It is a branch of the user's bank that was on screen, so the next page opens it.
     Reload,
-    /// The own bank's footer offers it.
+    /// The user's bank's footer offers it.
     Offer,
 }
 

@@ -11,6 +11,7 @@ use crate::runtime::session::SessionCommand;
 use crate::runtime::session::{Output, Session, SessionError};
 use raftbank_bank::base::Rule;
 use raftbank_sim::sim::Config;
+use std::assert_matches;
 
 fn switched(session: &Session, rule: Rule) -> SessionCommand {
     let rules = session.run.branches.shown().world().config().rules;
@@ -79,7 +80,7 @@ fn a_rule_switch_adds_a_bank_that_works_or_is_refused() {
             let mut session = site.open();
             let (before, command) = (site.contents(), switched(&session, rule));
             if site.send(&mut session, command) == [Output::Refused] {
-                assert!(matches!(session.banners()[..], [Banner::RulesRefused(_)]));
+                assert_matches!(session.banners()[..], [Banner::RulesRefused(_)]);
                 assert!(site.contents() == before, "{rule:?} has changed the storage");
                 refused.push(rule);
                 continue;

@@ -12,6 +12,7 @@ use crate::runtime::session::{Access, ArchiveError, Output, STEP_KEY, SessionErr
 use raftbank_bank::disk::{Disk, DiskError, Image, format};
 use raftbank_scenario::parse_action;
 use raftbank_sim::sim::Action;
+use std::assert_matches;
 
 #[test]
 fn a_refused_switch_changes_nothing_and_offers_a_bank_in_memory() {
@@ -23,10 +24,10 @@ fn a_refused_switch_changes_nothing_and_offers_a_bank_in_memory() {
         }
         site.break_archive(archive_error);
         assert_eq!(site.send(&mut session, START_AGAIN), [Output::Refused]);
-        assert!(matches!(
+        assert_matches!(
             session.banners()[..],
             [Banner::NotSwitched { can_run_in_memory: true, .. }]
-        ));
+        );
         assert_eq!((balance(&session), session.status()), (70, SaveStatus::Saved));
 
         site.send_to_banks(&mut session, BanksCommand::RunInMemory);
@@ -70,7 +71,7 @@ fn a_setting_that_the_storage_refuses_is_reported() {
     let mut set_load = |text| session.act(parse_action(text).unwrap()).unwrap().settings_saved;
     assert_eq!(set_load("load 5/s"), Ok(()));
     site.leave_free(0);
-    assert!(matches!(set_load("load 100/s"), Err(DiskError::Full { .. })));
+    assert_matches!(set_load("load 100/s"), Err(DiskError::Full { .. }));
 }
 
 #[test]
@@ -176,7 +177,7 @@ fn an_unreadable_bank_stays_in_the_list_with_all_its_keys() {
     site.write("raftbank/cluster", "{").unwrap();
     let damaged = site.contents();
     let mut session = site.open();
-    assert!(matches!(session.status(), SaveStatus::Storage(Banner::Unreadable { .. })));
+    assert_matches!(session.status(), SaveStatus::Storage(Banner::Unreadable { .. }));
     assert!(site.contents() == damaged);
 
     site.send(&mut session, SessionCommand::StartFirstBank);
@@ -186,7 +187,7 @@ fn an_unreadable_bank_stays_in_the_list_with_all_its_keys() {
     let keys: Image = serde_json::from_str(&site.contents().archive[&entry.id].1).unwrap();
     assert!(keys == damaged.local);
     let outputs = site.send_to_banks(&mut session, BanksCommand::Open(entry.id));
-    assert!(matches!(outputs[..], [Output::Failed(SessionError::Unreadable(_))]), "{outputs:?}");
+    assert_matches!(outputs[..], [Output::Failed(SessionError::Unreadable(_))], "{outputs:?}");
 }
 
 #[test]

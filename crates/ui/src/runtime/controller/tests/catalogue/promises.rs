@@ -18,6 +18,7 @@ use crate::runtime::session::tests::browser::{Site, names};
 use raftbank_bank::base::{Index, Map, ServerId};
 use raftbank_scenario::parse_action;
 use raftbank_sim::sim::{Action, Chaos};
+use std::assert_matches;
 
 const WAY_BACK: &str = "Go back to your bank as it was";
 
@@ -198,7 +199,7 @@ fn in_a_partition_compare_sends_both_banks_payments_to_one_server() {
     tab.send(act("partition S1 S2 | S3 S4 S5"));
     tab.send(act("Alice: transfer Bob 10"));
     let last = &tab.world().actions().last().unwrap().action;
-    assert!(matches!(*last, Action::Submit { via, .. } if via.is_some() && via == leader));
+    assert_matches!(*last, Action::Submit { via, .. } if via.is_some() && via == leader);
 }
 
 #[test]

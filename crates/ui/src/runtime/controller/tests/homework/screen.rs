@@ -3,6 +3,7 @@
 use super::super::tab::{Tab, signed};
 use super::*;
 use crate::runtime::controller::{OpenPanel, Sidebar};
+use std::assert_matches;
 
 const WITHOUT_QUESTION: &str =
     "# Mine.\ntitle \"Watch\"\ncluster servers=3 leader=S1\nstep \"Watch.\"\nrun 100ms\n";
@@ -52,7 +53,7 @@ fn share_in_the_editor_shares_its_text_or_leaves_the_error_in_view() {
     };
     let corrected = OWN.replace("Who leads?", "Who leads now?");
     let sharing = share(&corrected);
-    assert!(matches!(sharing.page().sidebar, Sidebar::Panel(OpenPanel::Share)));
+    assert_matches!(sharing.page().sidebar, Sidebar::Panel(OpenPanel::Share));
     assert_eq!(*sharing.player().text, corrected);
 
     for wrong in [OWN.replace("predict", "predikt"), OWN.replace("if S1 leads", "if S2 leads")] {

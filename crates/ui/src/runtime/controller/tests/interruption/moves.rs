@@ -44,7 +44,7 @@ impl Moves {
         self.0.retain(|acted| !acted.is_in(saved));
     }
 
-    /// Reloads, and looks for every move: along the history, and then in what the own bank offers.
+    /// Reloads, and looks for every move: along the history, and then in what the user's bank offers.
     pub(super) fn find_all(mut self, tab: &mut Tab) -> Result<(), String> {
         if self.0.is_empty() {
             return Ok(());

@@ -78,7 +78,7 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("moves in a shared run", &[Settle, OpenLink], &[Do("crash a follower", |tab| from_menu(tab, "Crash")), PAY]),
     flow("tampering beside a branch", &[Settle, PAY, Settle, Wait(20), Do("seek", seek), PAY, Do("compare the branches", side_by_side)], &[TAMPER]),
     flow("the double spend", &[], &[COMPARE, Press("Go on")]),
-    flow("comparing the own bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),
+    flow("comparing the user's bank", PAID, &[Do("compare it", |_| Some(Command::Compare(CompareCommand::Run(None)))), PAY, Press("Leave")]),
     flow("a new version in Compare", &[COMPARE], &[NewVersion, Press("Go on")]),
     flow("a search", PAID, &[SEARCH, Press("Close")]),
     flow("a file of payments", PAID, &[DROP_PAYMENTS, PAY, Press("Keep this one")]),
@@ -159,7 +159,7 @@ const TAMPER: Move = Do("press a block", press_block);
 const COMPARE: Move = Do("open Compare", |tab| {
     // While Compare is open, its button leads back.
     let is_open = tab.controller.session.run.kind.compare_options().is_some();
-    Some(if is_open { Command::Return } else { Command::Compare(CompareCommand::Open) })
+    Some(if is_open { Command::LeaveRun } else { Command::Compare(CompareCommand::Open) })
 });
 
 const BANKS: Move = Do("open Your banks", |tab| {

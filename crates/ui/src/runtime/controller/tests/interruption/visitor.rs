@@ -32,7 +32,7 @@ pub(super) enum Move {
     Reload,
     /// Presses the browser's Back.
     GoBack,
-    /// Opens a link to a copy of the own bank.
+    /// Opens a link to a copy of the user's bank.
     OpenLink,
     /// Closes the tab, and opens another.
     NewVisit,

@@ -1,6 +1,6 @@
 //! Says what each command closes or uncovers before it is executed, so that its result can be seen.
 //!
-//! [`Room::for_command`] lists every command and has no default, so a new one does not compile until
+//! [`Closes::for_command`] lists every command and has no default, so a new one does not compile until
 //! that is decided for it.
 
 use super::Controller;
@@ -12,19 +12,19 @@ use crate::model::tamper::TamperCommand;
 use crate::model::workspace::WorkspaceCommand;
 use crate::platform::address::{Display, Tool};
 
-/// What has to give way to a command.
+/// What a command closes, apart from the layers that it opens over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Room {
+pub(super) struct Closes {
     /// The response to the command before, such as an error.
-    ends_notice: bool,
+    notice: bool,
     /// The notice about a rescued bank.
-    ends_rescue: bool,
-    closes_server_menu: bool,
-    closes_tool: ClosedTools,
+    rescue: bool,
+    server_menu: bool,
+    tools: ClosedTools,
     /// On a phone, an open client card covers the sidebar.
-    needs_sheet: bool,
+    client_card: bool,
     /// Compare takes the place of the Raft cluster's own views.
-    needs_cluster: bool,
+    compare: bool,
     /// A run that is opened gets its own entry in the browser's history.
     opens_run: bool,
 }
@@ -40,21 +40,21 @@ enum ClosedTools {
     All,
 }
 
-impl Room {
-    /// The room for a press that concerns the bank, and shows its result where the bank is.
+impl Closes {
+    /// What a press closes that concerns the bank, and shows its result where the bank is.
     const BANK: Self = Self {
-        ends_notice: true,
-        ends_rescue: false,
-        closes_server_menu: true,
-        closes_tool: ClosedTools::All,
-        needs_sheet: false,
-        needs_cluster: false,
+        notice: true,
+        rescue: false,
+        server_menu: true,
+        tools: ClosedTools::All,
+        client_card: false,
+        compare: false,
         opens_run: false,
     };
 
-    const SIDEBAR: Self = Self { needs_sheet: true, ..Self::BANK };
-    const CLUSTER: Self = Self { needs_cluster: true, ..Self::BANK };
-    const ANYWHERE: Self = Self { closes_tool: ClosedTools::None, ..Self::BANK };
+    const SIDEBAR: Self = Self { client_card: true, ..Self::BANK };
+    const CLUSTER: Self = Self { compare: true, ..Self::BANK };
+    const ANYWHERE: Self = Self { tools: ClosedTools::None, ..Self::BANK };
 
     /// Returns `None` if the command comes from the browser and not from the visitor, so that nothing
     /// gives way. On a phone, showing a notice itself resizes the diagram.
@@ -67,38 +67,36 @@ impl Room {
             | Strip(StripCommand::Resize(..))
             | Workspace(WorkspaceCommand::Resize(..))
             | OfferNewVersion
-            | Leave => return None,
+            | TabClosing => return None,
 
             // A gesture has taken effect before its command arrives, so any notice is its own.
-            Diagram(_) => Self { ends_notice: false, ..Self::BANK },
+            Diagram(_) => Self { notice: false, ..Self::BANK },
             // A key may refer to the server whose menu is open.
-            Shortcut(..) => Self { closes_server_menu: false, ..Self::BANK },
-            Dismiss(position) => Self { ends_rescue: *position == rescue::POSITION, ..Self::BANK },
+            Shortcut(..) => Self { server_menu: false, ..Self::BANK },
+            Dismiss(position) => Self { rescue: *position == rescue::POSITION, ..Self::BANK },
             OpenLesson(_) | Scenario(_) | Import(_) | OpenKept(_) => {
                 Self { opens_run: true, ..Self::BANK }
             }
 
             Show(None) | Lab(_) | Change(_) | Grade | LogViewer | Race(_) | AddressChanged
             | Print(_) => Self::ANYWHERE,
-            Show(Some(Panel::Menu)) => Self { needs_sheet: true, ..Self::ANYWHERE },
-            Show(Some(Panel::Share)) => {
-                Self { closes_tool: ClosedTools::WithoutLink, ..Self::SIDEBAR }
-            }
+            Show(Some(Panel::Menu)) => Self { client_card: true, ..Self::ANYWHERE },
+            Show(Some(Panel::Share)) => Self { tools: ClosedTools::WithoutLink, ..Self::SIDEBAR },
             // The visitor may rename or delete the rescued bank there.
-            Show(Some(Panel::Banks)) => Self { ends_rescue: true, ..Self::SIDEBAR },
+            Show(Some(Panel::Banks)) => Self { rescue: true, ..Self::SIDEBAR },
             Show(Some(_)) | Select(Some(_)) | Why(Some(_)) | Tamper(TamperCommand::Begin(..)) => {
                 Self::SIDEBAR
             }
-            ShowWorkspace(true) => Self { needs_sheet: true, ..Self::CLUSTER },
+            ShowWorkspace(true) => Self { client_card: true, ..Self::CLUSTER },
             Workspace(_) | SearchEvents(_) | Search(_) => Self::CLUSTER,
             Display(self::Display::Lecture) => {
-                Self { closes_tool: ClosedTools::AllButLab, ..Self::CLUSTER }
+                Self { tools: ClosedTools::AllButLab, ..Self::CLUSTER }
             }
-            Display(_) => Self { closes_tool: ClosedTools::AllButLab, ..Self::BANK },
+            Display(_) => Self { tools: ClosedTools::AllButLab, ..Self::BANK },
 
-            // An action's result depends on the selection, so `press` makes room for that.
+            // An action's result depends on the selection, so `press` closes the layers for it.
             Act(_) | All(_) | Rejoin(_) | NextAttack | PreviousAttack | Tamper(_)
-            | ServerMenu(_) | Pay(_) => Self::BANK,
+            | ServerMenu(_) | ShowPaymentForm(_) => Self::BANK,
             Play(_) | Step(_) | PlayToNextMark | Travel(_) | Jump(_) | Speed(_) | AutoSpeed(_) => {
                 Self::BANK
             }
@@ -111,7 +109,7 @@ impl Room {
             | Undo
             | PlayLogs(_)
             | CancelLoading
-            | Return
+            | LeaveRun
             | Adopt
             | DeleteKept(_)
             | StartAnew
@@ -131,33 +129,33 @@ impl Room {
 
 impl Controller {
     /// Closes whatever has to give way to a command.
-    pub(super) fn make_room(&mut self, room: Room, command: &Command) {
-        if room.ends_notice {
+    pub(super) fn close_for(&mut self, closes: Closes, command: &Command) {
+        if closes.notice {
             self.screen.notice = None;
             self.homework.is_reminding = false;
         }
-        if room.ends_rescue {
+        if closes.rescue {
             self.screen.narrator.rescue = None;
         }
-        if room.opens_run {
+        if closes.opens_run {
             self.session.expect_import();
         }
-        let closes = |tool: &Tool| match room.closes_tool {
+        let is_closed = |tool: &Tool| match closes.tools {
             ClosedTools::None => false,
             ClosedTools::WithoutLink => !tool.has_link(),
             ClosedTools::AllButLab => !matches!(tool, Tool::Lab(_)),
             ClosedTools::All => true,
         };
-        if self.navigation.tool.as_ref().is_some_and(closes) {
+        if self.navigation.tool.as_ref().is_some_and(is_closed) {
             self.show_tool(None);
         }
-        if room.closes_server_menu {
+        if closes.server_menu {
             self.close_server_menu_for(command);
         }
-        if room.needs_sheet {
-            self.uncover_sheet();
+        if closes.client_card {
+            self.close_card_on_phone();
         }
-        if room.needs_cluster {
+        if closes.compare {
             self.end_compare();
         }
     }

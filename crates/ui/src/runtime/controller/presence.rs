@@ -23,17 +23,17 @@ const ABSENCE_SECONDS_MAX: u64 = 30 * 60;
 const RELOAD_SECONDS_MAX: u64 = 60;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Turn {
+pub(super) enum StudentPresence {
     /// The browser has nobody's work, so the first answer begins a workbook without a question.
     #[default]
     First,
     /// The open workbook is only shown, until the visitor has said which is theirs.
-    Undecided,
-    Taken {
+    Unknown,
+    Present {
         last_press_seconds: u64,
     },
     /// The student has handed in or deleted their work. The turn ends when that panel closes.
-    Ending,
+    Leaving,
 }
 
 impl Controller {
@@ -48,12 +48,13 @@ impl Controller {
 
     /// Shows the workbook that was used last, unless a student has a turn.
     pub(super) fn look_for_work(&mut self) {
-        if matches!(self.homework.turn, Turn::First | Turn::Undecided) {
-            let is_shown =
-                self.homework.turn == Turn::Undecided && self.workbook_store().has_work();
+        if matches!(self.homework.presence, StudentPresence::First | StudentPresence::Unknown) {
+            let is_shown = self.homework.presence == StudentPresence::Unknown
+                && self.workbook_store().has_work();
             if !is_shown {
                 let last = self.workbooks().with_work().next().map(|store| store.id);
-                self.homework.turn = if last.is_some() { Turn::Undecided } else { Turn::First };
+                self.homework.presence =
+                    if last.is_some() { StudentPresence::Unknown } else { StudentPresence::First };
                 self.open_workbook(last.unwrap_or_default());
             }
         }
@@ -62,19 +63,21 @@ impl Controller {
     /// Checks, before a press is executed, that it is still known whose it is.
     pub(super) fn note_press(&mut self) {
         let now = self.platform.unix_seconds();
-        match self.homework.turn {
-            Turn::Taken { .. } if self.is_student_present() => {
-                self.homework.turn = Turn::Taken { last_press_seconds: now };
+        match self.homework.presence {
+            StudentPresence::Present { .. } if self.is_student_present() => {
+                self.homework.presence = StudentPresence::Present { last_press_seconds: now };
             }
-            Turn::Taken { .. } => self.end_turn(),
+            StudentPresence::Present { .. } => self.end_turn(),
             // Another tab may have begun a workbook.
-            Turn::First if self.lesson().is_some() => self.sync_homework(),
-            Turn::First | Turn::Undecided | Turn::Ending => {}
+            StudentPresence::First if self.lesson().is_some() => self.sync_homework(),
+            StudentPresence::First | StudentPresence::Unknown | StudentPresence::Leaving => {}
         }
     }
 
     fn is_student_present(&self) -> bool {
-        let Turn::Taken { last_press_seconds } = self.homework.turn else { return false };
+        let StudentPresence::Present { last_press_seconds } = self.homework.presence else {
+            return false;
+        };
         self.platform.unix_seconds().saturating_sub(last_press_seconds) <= ABSENCE_SECONDS_MAX
     }
 
@@ -84,7 +87,7 @@ impl Controller {
         let panel = self.layers().panel();
         if panel != Some(Panel::HandIn) {
             self.homework.offered_link = None;
-            if self.homework.turn == Turn::Ending {
+            if self.homework.presence == StudentPresence::Leaving {
                 self.end_turn();
             }
         }
@@ -95,16 +98,18 @@ impl Controller {
 
     fn end_turn(&mut self) {
         // An embed has no storage, and so only its own visitor's work.
-        self.homework.turn = match self.screen.display {
-            Display::Embed => Turn::Taken { last_press_seconds: self.platform.unix_seconds() },
-            _ => Turn::Undecided,
+        self.homework.presence = match self.screen.display {
+            Display::Embed => {
+                StudentPresence::Present { last_press_seconds: self.platform.unix_seconds() }
+            }
+            _ => StudentPresence::Unknown,
         };
         self.sync_homework();
     }
 
     /// Whether the open lesson has something that could count, and it is not known for whom.
     pub(super) fn waits_for_student(&self) -> bool {
-        self.homework.turn == Turn::Undecided
+        self.homework.presence == StudentPresence::Unknown
             && self.homework_player().is_some_and(|player| !player.is_done())
     }
 
@@ -117,7 +122,8 @@ impl Controller {
     pub(super) fn asks_whose_work(&self) -> bool {
         match self.layers().panel() {
             Some(Panel::HandIn) => {
-                self.homework.offered_link.is_some() || self.homework.turn == Turn::Undecided
+                self.homework.offered_link.is_some()
+                    || self.homework.presence == StudentPresence::Unknown
             }
             panel => panel.is_none() && self.waits_for_student(),
         }
@@ -130,7 +136,7 @@ impl Controller {
         }
         let form = self.screen.state.hand_in.as_deref().filter(|_| self.layers().has(Level::Panel));
         let workbooks: Vec<_> = self.workbooks().with_work().collect();
-        WhoseWork::of_visit(&workbooks, now, form.map_or(Command::Return, HandInForm::close))
+        WhoseWork::of_visit(&workbooks, now, form.map_or(Command::LeaveRun, HandInForm::close))
     }
 
     pub(super) fn workbook_command(&mut self, command: WorkbookCommand) {
@@ -158,7 +164,8 @@ impl Controller {
     }
 
     pub(super) fn begin_turn(&mut self, id: WorkbookId) {
-        self.homework.turn = Turn::Taken { last_press_seconds: self.platform.unix_seconds() };
+        self.homework.presence =
+            StudentPresence::Present { last_press_seconds: self.platform.unix_seconds() };
         self.workbooks().put_first(&id);
         self.open_workbook(id);
     }
