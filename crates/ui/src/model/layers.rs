@@ -1,7 +1,7 @@
 //! What the visitor has opened over the sidebar's own text, as one stack.
 //!
-//! The sidebar shows the top layer that has something to show, and Escape closes that one. Opening a
-//! layer closes all that could hide it, so a press never has a hidden result.
+//! The top layer has the sidebar, and Escape closes it. Opening a layer closes all that could hide it,
+//! so a press never has a hidden result. The crate's README has Escape's whole order.
 //!
 //! A visitor selects S2, opens Settings, and presses Escape twice:
 //!
@@ -23,15 +23,16 @@ use std::rc::Rc;
 pub(crate) enum Layer {
     /// The short answer to the headline's "Why?".
     ShortAnswer,
-    /// An alarm that the visitor has asked to see, which the guide therefore does not cover.
+    /// An alarm that the visitor has asked to see, so the guide does not hide it.
     Evidence,
-    /// This step of checking the signatures that prove a lie.
+    /// This step of checking the two signatures in the alarm of a lying server.
     SignatureCheck(usize),
     /// The result of checking a receipt.
     Receipt(Rc<Receipt>),
-    /// All results of *Next*'s sequence.
+    /// The last page of the guide, with the results of all its attacks.
     Ending,
-    /// The description of the selection. `is_attacked` is set by a crash or a cut of the selected server.
+    /// The description of the selection. If the visitor has crashed the selected server or cut it off, it
+    /// `is_attacked`, and that attack's result is shown below.
     Inspector { selection: Selection, is_attacked: bool },
     /// The Tamper panel. The edited block counts as selected.
     Tamper(Rc<Tampering>),
@@ -54,7 +55,7 @@ pub(crate) enum Level {
     Why,
     /// Any panel but the menu, so one panel replaces another.
     Panel,
-    /// The top bar's menu, which can lie over Learn.
+    /// The top bar's menu. Learn, the list of lessons, stays open below it, and other panels close.
     Menu,
 }
 

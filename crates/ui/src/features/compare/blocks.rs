@@ -112,7 +112,7 @@ pub(super) fn reversals_of(
     payment: &RequestRecord,
     by: Time,
 ) -> impl Iterator<Item = (Time, Index)> {
-    payment.changes.windows(2).filter_map(move |pair| match pair {
+    payment.changes.array_windows().filter_map(move |pair| match pair {
         [(_, before), (at, Status::Reversed)] if *at <= by => {
             Some((*at, before.confirmed_height()?))
         }

@@ -9,6 +9,8 @@ pub(crate) mod component;
 mod narration;
 
 pub(crate) use bank::BankState;
+#[cfg(test)]
+pub(crate) use bank::Why;
 pub(crate) use narration::Narration;
 
 use crate::features::lesson::narration as lesson;

@@ -193,8 +193,7 @@ pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
     // A sweep: `active` holds the spans that cover the current interval.
     let mut active: Vec<usize> = Vec::new();
     let mut next = 0;
-    for edge in edges.windows(2) {
-        let (from, until) = (edge[0], edge[1]);
+    for &[from, until] in edges.array_windows() {
         while next < all.len() && all[next].from <= from {
             active.push(next);
             next += 1;

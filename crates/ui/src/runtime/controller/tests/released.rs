@@ -77,7 +77,7 @@ fn a_tab_keeps_its_attacks_its_step_and_the_last_reply() {
         let (attacks, bank) = (&tab.controller.session.run.attacks, tab.controller.simulation());
         assert_eq!(attacks.sequence.next(bank, bank.world()).unwrap().number(), 3, "{file}");
         assert_eq!(json!(attacks.sequence)["unfinished"], json!(unfinished), "{file}");
-        let card = Account::of(bank, "Alice".parse().unwrap()).lines(None, &attacks.told);
+        let card = Account::of(bank, "Alice".parse().unwrap()).lines(None, &attacks.last_replies);
         assert_eq!(card[0].to_string(), "10 to Bob: paid", "{file}");
     }
 }

@@ -109,7 +109,7 @@ fn presentation_mode_clears_the_selection_and_goes_into_the_address() {
     controller.send(Command::Display(Display::Lecture));
     assert_eq!(controller.screen.display, Display::Lecture);
     assert_eq!(controller.layers().selection(), None);
-    assert_matches!(controller.effects.back(), Some(Effect::ShowDisplay));
+    assert!(matches!(controller.effects.back(), Some(Effect::ShowDisplay)));
 }
 
 #[test]
