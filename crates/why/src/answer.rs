@@ -428,7 +428,7 @@ impl fmt::Display for Answer {
         if let Some(forgotten) = &self.forgotten {
             write!(f, "\n  {forgotten}")?;
         }
-        self.remedies.iter().try_for_each(|remedy| write!(f, "\n  try: {}", remedy.text))
+        self.remedies.iter().try_for_each(|remedy| write!(f, "\n  try: {}.", remedy.text))
     }
 }
 

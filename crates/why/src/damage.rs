@@ -128,7 +128,7 @@ pub(crate) fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Op
 /// that had no repairs.
 pub(crate) fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let remedy =
-        || Remedy::new(format!("Repair {id} from the others."), Action::Repair { server: id });
+        || Remedy::new(format!("Repair {id} from the others"), Action::Repair { server: id });
     context.world.can_repair(id).then(remedy)
 }
 

@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(into = "String")]
 pub struct Remedy {
-    /// An instruction: `Restart S2.`
+    /// An instruction without a full stop, as on a button: `Restart S2`.
     pub text: String,
     pub fix: Fix,
 }
@@ -30,19 +30,19 @@ impl Remedy {
     }
 
     pub(super) fn restart(server: ServerId) -> Self {
-        Self::new(format!("Restart {server}."), Action::Restart { server })
+        Self::new(format!("Restart {server}"), Action::Restart { server })
     }
 
     pub(super) fn resume(server: ServerId) -> Self {
-        Self::new(format!("Resume {server}."), Action::Resume { server })
+        Self::new(format!("Resume {server}"), Action::Resume { server })
     }
 
     pub(super) fn crash(server: ServerId) -> Self {
-        Self::new(format!("Crash {server}."), Action::Crash { server })
+        Self::new(format!("Crash {server}"), Action::Crash { server })
     }
 
     pub(super) fn heal() -> Self {
-        Self::new("Heal the network.", Action::Heal)
+        Self::new("Heal the network", Action::Heal)
     }
 
     /// Makes a server a voter again, if a leader would accept that now.
@@ -50,21 +50,21 @@ impl Remedy {
         let members = world.server(world.leader()?)?.raft().membership();
         let action = Action::Members { membership: Seat::Voter.given_to(server, members)? };
         world.check(&action).ok()?;
-        Some(Self::new(format!("Add {server} to the cluster again."), action))
+        Some(Self::new(format!("Add {server} to the cluster again"), action))
     }
 
     pub(super) fn switch_on(rule: Rule) -> Self {
-        Self { text: format!("Run again with {rule} on."), fix: Fix::SwitchOn(rule) }
+        Self { text: format!("Run again with {rule} on"), fix: Fix::SwitchOn(rule) }
     }
 
     pub(super) fn lower_difficulty(difficulty: u8) -> Self {
-        let text = format!("Start a new bank at difficulty {difficulty}.");
+        let text = format!("Start a new bank at difficulty {difficulty}");
         Self { text, fix: Fix::Difficulty(difficulty) }
     }
 }
 
 impl From<Remedy> for String {
     fn from(remedy: Remedy) -> Self {
-        remedy.text
+        remedy.text + "."
     }
 }

@@ -134,7 +134,7 @@ pub(crate) fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remed
     match down {
         Some(_) if context.world.recover(id).is_err() => damage::remedy(context, id),
         Some(Down::Stopped(StopReason::DiskFull { .. })) => Some(Remedy {
-            text: format!("Make room on the disk of {id}, then restart it."),
+            text: format!("Make room on the disk of {id}, then restart it"),
             ..Remedy::restart(id)
         }),
         _ => Some(Remedy::restart(id)),

@@ -13,5 +13,5 @@ pub(crate) fn button(world: &World, remedy: &Remedy) -> (String, Command) {
             Command::ResetWith(Box::new(Config { difficulty, ..current_config(world) }))
         }
     };
-    (remedy.text.trim_end_matches('.').to_owned(), command)
+    (remedy.text.clone(), command)
 }
