@@ -114,9 +114,9 @@ impl Layers {
         }
     }
 
-    /// Closes all but the panels, which do not refer to a run.
+    /// Closes what refers to a run. The evidence belongs to the guide's step, which Undo can bring back.
     pub(crate) fn for_new_run(mut self) -> Self {
-        self.0.retain(|layer| layer.level() >= Level::Panel);
+        self.0.retain(|layer| matches!(layer, Layer::Evidence | Layer::Panel(_)));
         self
     }
 

@@ -9,8 +9,6 @@ pub(crate) mod component;
 mod narration;
 
 pub(crate) use bank::BankState;
-#[cfg(test)]
-pub(crate) use bank::Why;
 pub(crate) use narration::Narration;
 
 use crate::features::lesson::narration as lesson;

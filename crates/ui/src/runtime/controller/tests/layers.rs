@@ -2,6 +2,7 @@
 
 use super::browser::act;
 use super::tab::{Tab, signed};
+use crate::features::attacks::Kind;
 use crate::features::narrator::Narration;
 use crate::model::command::{Command, SearchCommand, Travel};
 use crate::model::layers::Level;
@@ -98,6 +99,17 @@ fn escape_closes_what_is_in_view_before_a_short_answer_that_waits_below_it() {
         assert!(tab.controller.session.run.kind.is_own());
         assert_matches!(tab.controller.narration(), Narration::Bank(bank) if bank.why.is_open);
     }
+}
+
+#[test]
+fn escape_leads_from_the_check_of_a_lie_to_its_alarm_and_then_to_the_guide() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.follow(Kind::Lie.number() as u32);
+    tab.press("Show the proved lie");
+    tab.press("Check the signatures");
+    assert_eq!(press_key(&mut tab, Shortcut::Back), Subject::Narration);
+    assert_matches!(tab.controller.narration(), Narration::Alarm(_));
+    assert_eq!(press_key(&mut tab, Shortcut::Back), Subject::Guide);
 }
 
 #[test]

@@ -2,15 +2,15 @@
 
 use super::super::browser::act;
 use super::super::tab::{Tab, signed};
-use crate::features::narrator::{Narration, Why};
+use crate::features::narrator::{BankState, Narration};
 use crate::model::command::Command;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::Config;
 use raftbank_why::Hindrance;
 
-fn why(tab: &Tab) -> Why {
+fn standing(tab: &Tab) -> BankState {
     let Narration::Bank(bank) = tab.controller.narration() else { panic!("no headline") };
-    bank.why
+    bank
 }
 
 /// Opens a bank of three servers, and returns it with its leader and its followers.
@@ -27,13 +27,13 @@ fn assert_cures(hindered: impl Fn() -> Tab, cause: &str, labels: &[&str]) {
     for (position, label) in labels.iter().enumerate() {
         let mut tab = hindered();
         tab.send(Command::Explain(true));
-        let Why { reason, cures, question, .. } = why(&tab);
-        assert!(reason.contains(cause), "{reason}");
-        assert_eq!(cures.len(), labels.len(), "{cures:?}");
-        let (offered, command) = cures[position].clone();
+        let why = standing(&tab).why;
+        assert!(why.reason.contains(cause), "{}", why.reason);
+        assert_eq!(why.cures.len(), labels.len(), "{:?}", why.cures);
+        let (offered, command) = why.cures[position].clone();
         assert!(offered.starts_with(label), "{offered}");
 
-        tab.send(Command::Why(Some(question)));
+        tab.send(Command::Why(Some(why.question)));
         let inspector = tab.controller.inspector().unwrap();
         assert!(inspector.remarks[0].contains(cause), "{:?}", inspector.remarks);
         assert_eq!(inspector.actions[position].commands, std::slice::from_ref(&command));
