@@ -15,8 +15,9 @@
 //! throw, with a sentence that says what to pass. `panic` needs no argument. Every call wakes a
 //! bank that has stopped its clock because nothing was happening.
 
+use crate::model::actor::Actor;
 use crate::model::api_state::state;
-use crate::model::command::{Actor, BankId};
+use crate::model::command::BankId;
 use crate::platform::browser;
 use crate::runtime::driver::{Driver, Runtime};
 use js_sys::{Object, Reflect};

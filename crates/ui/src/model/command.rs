@@ -37,16 +37,6 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct RunId(pub u64);
 
-/// Whoever acts on the bank.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Actor {
-    Visitor,
-    /// The plan that *Next* has started. Its actions end neither itself nor the guide.
-    Plan,
-    /// `window.raftbank`. Its caller moves time itself, so its actions end no pause.
-    Api,
-}
-
 /// A request from a component, a shortcut or a browser event to the runtime.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Command {

@@ -1,5 +1,6 @@
 //! State and vocabulary that all features share: commands, the selection and queries about a bank.
 
+pub(crate) mod actor;
 pub(crate) mod api_state;
 pub mod command;
 pub(crate) mod double_press;
@@ -22,4 +23,5 @@ pub(crate) mod standing;
 pub(crate) mod strip;
 pub(crate) mod tamper;
 pub mod tool;
+pub(crate) mod ui_state;
 pub mod workspace;

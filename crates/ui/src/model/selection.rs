@@ -1,18 +1,12 @@
-//! The state of the user interface: the open layers, the selection and the highlights.
+//! What can be selected, opened and highlighted.
 //!
 //! There is one selection for the whole page. Every view highlights the selected item, and the
 //! inspector describes it.
 
-use super::hand_in::HandInForm;
-use super::layers::Layers;
-use super::strip::StripState;
 use super::tamper::TamperedCopy;
-use super::workspace;
-use crate::platform::screen_size::ScreenSize;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Endpoint, Index, MessageId, ServerId, Time};
 use raftbank_bank::client::RequestState;
-use raftbank_scenario::Target;
 use raftbank_sim::check::Property;
 use std::rc::Rc;
 
@@ -123,7 +117,7 @@ impl Default for Pane {
     }
 }
 
-/// The part of [`UiState`] that the diagram is drawn from.
+/// The part of the user interface's state that the diagram is drawn from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct DiagramState {
     pub selection: Option<Selection>,
@@ -160,61 +154,5 @@ impl Emphasis {
     /// Whether an endpoint is dimmed, because only others are highlighted.
     pub(crate) fn dims(&self, endpoint: Endpoint) -> bool {
         !self.highlighted.is_empty() && !self.highlighted.contains(&endpoint)
-    }
-}
-
-/// All user-interface state that view models are built from.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct UiState {
-    pub layers: Layers,
-    /// The client whose payment form is open.
-    pub paying: Option<ClientId>,
-    pub pane: Pane,
-    pub shows_workspace: bool,
-    pub emphasis: Emphasis,
-    /// The thing that the sidebar's sentence points at.
-    pub pointed: Option<Target>,
-    /// The size class of the screen.
-    pub screen_size: ScreenSize,
-    /// The newest block in the inspector; `None` follows the tip.
-    pub blocks_to: Option<u64>,
-    /// The event that the user jumped to, which the event log highlights.
-    pub jumped: Option<u64>,
-    pub workspace: workspace::WorkspaceState,
-    pub strip: StripState,
-    /// The contents of [`Panel::HandIn`], from when it was last open.
-    pub hand_in: Option<Rc<HandInForm>>,
-}
-
-impl UiState {
-    #[cfg(test)]
-    pub(crate) fn with(layers: impl IntoIterator<Item = super::layers::Layer>) -> Self {
-        let mut state = Self::default();
-        layers.into_iter().for_each(|layer| state.layers.open(layer));
-        state
-    }
-
-    pub(crate) fn diagram(&self) -> DiagramState {
-        DiagramState { selection: self.layers.selection(), paying: self.paying, pane: self.pane }
-    }
-
-    /// Whether the strip must show the blockchain, because only its cards have what is going on.
-    pub(crate) fn needs_cards(&self) -> bool {
-        self.layers.tampering().is_some() || self.pointed.is_some_and(Target::is_only_on_card)
-    }
-
-    /// Keeps the layout and clears everything that refers to the run, for when another run is
-    /// shown.
-    pub(crate) fn for_new_run(self) -> Self {
-        Self {
-            screen_size: self.screen_size,
-            layers: self.layers.for_new_run(),
-            pane: self.pane,
-            shows_workspace: self.shows_workspace,
-            workspace: self.workspace.for_new_run(),
-            strip: self.strip.rewound(),
-            hand_in: self.hand_in,
-            ..Self::default()
-        }
     }
 }

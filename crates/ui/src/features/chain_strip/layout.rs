@@ -1,7 +1,7 @@
 //! Decides how many block cards fit into the blockchain strip under the diagram, and how much each
 //! of them shows. A *chip* is a small button that pages to older or newer blocks.
 
-use crate::model::selection::UiState;
+use crate::model::ui_state::UiState;
 use raftbank_scenario::Target;
 
 /// The width below which there are two cards, as on a phone.

@@ -18,10 +18,11 @@ pub(crate) mod layout;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
 use crate::model::standing::logs::Logs;
 use crate::model::standing::main_chain::{MainChain, holds};
 use crate::model::tamper::{Tampering, copy};
+use crate::model::ui_state::UiState;
 use crate::model::workspace::heights::{IndexRange, Position};
 use crate::text::prose::{count_in_words, holders, names};
 use card::{BlockCard, CardState};

@@ -6,7 +6,7 @@ use super::columns::width;
 use super::hash::{requirement, target};
 use super::layout::Layout;
 use crate::features::workspace::testing::{Bank, act, advance, from_history, from_scenario};
-use crate::model::selection::UiState;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::heights::Position;
 use crate::testing::history_of;
 use expect_test::expect;

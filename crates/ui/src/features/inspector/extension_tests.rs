@@ -2,8 +2,8 @@
 
 use super::Inspector;
 use crate::model::layers::Layer;
-use crate::model::selection::UiState;
 use crate::model::standing::Headline;
+use crate::model::ui_state::UiState;
 use crate::testing::{act, new_simulation, run_ms};
 use raftbank_bank::base::Rules;
 use raftbank_sim::sim::Config;

@@ -7,8 +7,9 @@
 use super::Inspector;
 use super::paper::{CheckState, Field, InPaper};
 use crate::model::layers::Layer;
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
 use crate::model::standing::{Needs, leader_id};
+use crate::model::ui_state::UiState;
 use crate::testing::{act, fresh, run_ms};
 use raftbank_bank::base::{Endpoint, Map, MessageId, Rule, Rules, ServerId, Term, Time};
 use raftbank_bank::chain::Block;

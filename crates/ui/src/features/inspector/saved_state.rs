@@ -28,7 +28,8 @@ mod tests {
     use super::*;
     use crate::features::inspector::Inspector;
     use crate::model::layers::Layer;
-    use crate::model::selection::{Selection, UiState};
+    use crate::model::selection::Selection;
+    use crate::model::ui_state::UiState;
     use crate::testing::{act, new_simulation, run_ms};
     use raftbank_bank::base::{Rule, Rules, ServerId};
     use raftbank_bank::disk::layout::server_prefix;

@@ -12,7 +12,7 @@ use crate::features::race::branches::RaceView;
 use crate::features::race::watch::Watch;
 use crate::features::workspace::chain;
 use crate::features::workspace::testing::{Bank, from_history};
-use crate::model::selection::UiState;
+use crate::model::ui_state::UiState;
 use crate::testing::history_of;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Endpoint, Set};

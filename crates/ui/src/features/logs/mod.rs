@@ -24,8 +24,9 @@ pub(crate) use majorities::Majorities;
 pub(crate) use note::role;
 
 use crate::model::queries::Condition;
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
 use crate::model::standing::logs::Logs;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::heights::{BlocksPane, IndexRange};
 use raftbank_bank::base::{Endpoint, Index, Map, MessageId, ServerId};
 use raftbank_bank::server::Packet;

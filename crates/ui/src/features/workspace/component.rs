@@ -13,7 +13,7 @@ use super::{Tab, ViewModel, WorkspaceCommand, axis, chain, events, links};
 use crate::features::logs::LogRows;
 use crate::features::logs::component::{LogRowsView, key};
 use crate::model::command::Command;
-use crate::model::selection::UiState;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::MessageKind as Kind;
 use crate::platform::browser;
 use crate::platform::screen_size::ScreenSize;

@@ -5,7 +5,7 @@
 //! [`ViewModel::of`]. One or two views are open at a time, and only their models are built.
 //!
 //! The views share the page's selection
-//! ([`UiState::selection`](crate::model::selection::UiState)) and the visible time range
+//! ([`Layers::selection`](crate::model::layers::Layers::selection)) and the visible time range
 //! ([`axis`]). The workspace's own state is `UiState::workspace`.
 
 pub mod axis;
@@ -29,7 +29,7 @@ use crate::features::logs::{LogRows, Options, Place};
 use crate::model::workspace::axis::Window;
 use crate::model::workspace::{Tab, WorkspaceCommand, heights};
 
-use crate::model::selection;
+use crate::model::ui_state::UiState;
 use axis::drawing::TimeView;
 use raftbank_sim::sim::history::Branches;
 use std::rc::Rc;
@@ -50,7 +50,7 @@ pub(crate) enum ViewModel {
 
 impl ViewModel {
     /// Builds the view model of a tab for the displayed moment.
-    pub(crate) fn of(tab: Tab, branches: &Branches, state: &selection::UiState) -> Self {
+    pub(crate) fn of(tab: Tab, branches: &Branches, state: &UiState) -> Self {
         let (shown, selection) = (branches.shown(), state.layers.selection());
         match tab {
             Tab::Logs => {

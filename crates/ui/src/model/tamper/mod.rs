@@ -11,7 +11,7 @@ mod forecast;
 
 pub(crate) use forecast::Reaction;
 
-use crate::model::command::Actor;
+use crate::model::actor::Actor;
 use crate::model::standing::logs::Logs;
 use crate::model::standing::paid;
 use crate::text::input;

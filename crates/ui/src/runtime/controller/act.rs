@@ -4,7 +4,7 @@
 
 use super::{Controller, Effect};
 use crate::features::run_kind::RunKind;
-use crate::model::command::Actor;
+use crate::model::actor::Actor;
 use crate::model::queries::action_text::branch_name;
 use crate::model::queries::isolation::rejoin;
 use raftbank_bank::base::ServerId;

@@ -8,7 +8,7 @@ use crate::features::attacks::{
 };
 use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
-use crate::model::command::Actor;
+use crate::model::actor::Actor;
 use crate::model::layers::Layer;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;

@@ -2,7 +2,8 @@
 
 use super::Controller;
 use crate::features::tamper::TamperPanel;
-use crate::model::command::{Actor, Travel};
+use crate::model::actor::Actor;
+use crate::model::command::Travel;
 use crate::model::holds::Owner;
 use crate::model::layers::{Layer, Level};
 use crate::model::selection::Selection;

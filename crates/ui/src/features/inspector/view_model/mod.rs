@@ -15,8 +15,9 @@ mod server;
 
 use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
 use crate::model::server_actions::ServerAction;
+use crate::model::ui_state::UiState;
 use crate::text::time::format_seconds;
 use crate::text::typeset::typeset;
 use raftbank_bank::base::ServerId;

@@ -6,7 +6,7 @@ use crate::features::inspector::{ActionButton, Cause, Inspector, Moment, Subject
 use crate::features::workspace::charts::{Charts, Metric, charts};
 use crate::features::workspace::faults::{FaultKind, Faults};
 use crate::model::command::{Command, Travel};
-use crate::model::selection::UiState;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::axis::Window;
 use crate::text::time::{format_exact, format_seconds};
 use raftbank_bank::base::Time;

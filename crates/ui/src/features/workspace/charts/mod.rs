@@ -7,7 +7,8 @@ mod pending;
 mod tests;
 
 use crate::features::workspace::faults::Faults;
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::axis::{Axis, TimeBounds, Window, source};
 use crate::model::workspace::requests;
 use pending::Levels;

@@ -3,7 +3,7 @@
 use super::*;
 use crate::features::workspace::axis::drawing::{Size, TimeView};
 use crate::features::workspace::testing::{act, advance, bank, from_history};
-use crate::model::selection::UiState;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::axis::{Target, View};
 use crate::testing::{at, history_of, sample_random_run};
 use expect_test::expect;

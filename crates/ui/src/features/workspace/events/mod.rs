@@ -8,7 +8,8 @@ mod tests;
 use crate::model::workspace::Query;
 
 use crate::model::queries::event_text;
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::requests::refused_requests;
 use crate::text::time::format_seconds;
 use crate::text::word_search::SearchTerms;

@@ -3,8 +3,9 @@
 use super::{Before, Events, PAGE_LINES, Query, events};
 use crate::features::workspace::testing::{Bank, act, advance, bank};
 use crate::model::layers::Layer;
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
 use crate::model::standing::{Needs, leader_id};
+use crate::model::ui_state::UiState;
 use expect_test::expect;
 use raftbank_bank::base::ServerId;
 

@@ -10,7 +10,8 @@ pub(crate) mod operations;
 mod tests;
 
 use crate::features::workspace::faults::Faults;
-use crate::model::selection::{Selection, UiState};
+use crate::model::selection::Selection;
+use crate::model::ui_state::UiState;
 use crate::model::workspace::axis::{Axis, TimeBounds, Window, source};
 use operations::{TracedOperation, find};
 use raftbank_bank::bank::{RequestId, Verdict as Answer};

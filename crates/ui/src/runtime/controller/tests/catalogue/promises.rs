@@ -6,7 +6,7 @@ use super::super::tab::Tab;
 use super::visits::{VISITS, make, visit};
 use crate::features::attacks::{Extent, Outcome, Row};
 use crate::features::narrator::Narration;
-use crate::model::command::Actor;
+use crate::model::actor::Actor;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::model::queries::actions::remedy;
 use crate::model::standing::members;

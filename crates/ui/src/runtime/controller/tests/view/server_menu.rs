@@ -2,7 +2,7 @@
 
 use super::super::browser::{act, open};
 use crate::features::diagram::ClusterDiagram;
-use crate::model::command::Actor;
+use crate::model::actor::Actor;
 use crate::model::command::{Command, ServerMenuCommand};
 use crate::model::selection::{Panel, Selection};
 use crate::model::shortcuts::Shortcut;
