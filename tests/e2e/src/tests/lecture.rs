@@ -126,6 +126,7 @@ pub(crate) async fn one_key_returns_from_a_press_to_the_slide(page: &Page) {
 
 pub(crate) async fn space_plays_and_pauses_wherever_the_focus_is(page: &Page) {
     present(page, "lesson=terms&step=2").await;
+    page.button("Server S1").appears().await;
     page.run("document.querySelector('[data-server=S1]').focus()", vec![]).await;
     press(page, Key::Enter).await;
     page.find("menuitem", "Crash S1").appears().await;

@@ -139,7 +139,7 @@ impl Attacks {
         is_used.then(|| Note::write(score, self.sequence.clone(), last_replies, simulation))
     }
 
-    /// Returns the attacks of a sandbox, which continues this one's count.
+    /// Returns the attacks of a sandbox, which continue this count.
     pub(crate) fn in_sandbox(&self) -> Self {
         Self { earlier: self.live.clone().closed(), ..Self::default() }
     }

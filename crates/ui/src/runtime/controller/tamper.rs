@@ -92,9 +92,7 @@ impl Controller {
         state.emphasis.tampered = None;
         let Some(edit) = state.layers.tampering_mut() else { return };
         let logs = Logs::with_commits(self.session.run.branches.shown());
-
-        // The guide's Back leads to before its own forgery, and its Next comes back to that.
-        if edit.actor != Actor::Plan && edit.is_written_elsewhere(logs.world) {
+        if edit.is_written_elsewhere(logs.world) {
             state.layers.close(Level::Selection);
         } else if !edit.is_written() && !edit.has_original(&logs) {
             let block = Selection::Block(edit.server, edit.height());

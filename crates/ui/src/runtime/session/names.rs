@@ -9,7 +9,7 @@ use crate::features::banks::NAME_MAX;
 use crate::model::command::BankId;
 
 impl Session {
-    /// Lists the names that the bank `id` cannot have. The user's bank's name is among them only if
+    /// Lists the names that the bank `id` cannot have. The open bank's name is among them only if
     /// that bank stays in the list.
     pub(super) fn taken_names(&self, id: &BankId, keeps_own: bool) -> Vec<&str> {
         let own = &self.own_run().entry.id;

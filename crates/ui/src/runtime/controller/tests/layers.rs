@@ -126,3 +126,12 @@ fn the_tamper_panel_closes_before_the_moment_of_its_write() {
     tab.send(Command::Travel(Travel::ToTurn(before)));
     assert_eq!(subject(&tab), Subject::Narration);
 }
+
+#[test]
+fn the_guides_tamper_panel_closes_before_its_write_too() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.follow(Kind::Forgery.number() as u32);
+    assert!(tab.controller.layers().tampering().is_some());
+    tab.send(Command::Travel(Travel::ToTurn(1)));
+    assert_eq!(subject(&tab), Subject::Narration);
+}

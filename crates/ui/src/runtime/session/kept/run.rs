@@ -36,7 +36,7 @@ pub(crate) enum WayBack {
     Entry,
     /// It is a branch of the user's bank that was on screen, so the next page opens it.
     Reload,
-    /// The user's bank's footer offers it.
+    /// The footer of the user's bank offers it.
     Offer,
 }
 
