@@ -1,4 +1,4 @@
-//! The work of one animation frame: seeking, mining, and advancing virtual time.
+//! The work of one animation frame: loading, seeking, and advancing virtual time.
 //!
 //! During playback, each frame advances the simulation by the elapsed real time multiplied by the
 //! speed, within a work budget. A late frame, from a background tab or a busy engine, counts as a
@@ -7,6 +7,7 @@
 //! `clock`).
 
 use super::{Controller, Effect};
+use crate::model::render_schedule::BLOCKING_MS;
 use raftbank_bank::base::Time;
 
 /// The engine's time budget per frame.
@@ -22,12 +23,12 @@ const FRAME_MS_MAX: f64 = 100.0;
 pub(super) const STEPS_PER_CLOCK_CHECK: u32 = 16;
 
 impl Controller {
-    /// Whether anything moves or waits to be drawn.
+    /// Whether anything moves, loads or waits to be drawn.
     pub(crate) fn needs_frame(&self) -> bool {
         let (run, screen) = (&self.session.run, &self.screen);
         let time_passes = self.is_advancing() || run.script.is_skipping();
         // A forgery is a tampered chain that is being mined again.
-        let is_at_work = run.seeking.is_some() || run.forgery.is_some();
+        let is_at_work = run.seeking.is_some() || run.forgery.is_some() || self.is_loading();
         time_passes
             || is_at_work
             || self.is_comparison_behind()
@@ -37,7 +38,7 @@ impl Controller {
     }
 
     /// Does the work of the frame at real time `at`, in milliseconds. Returns whether the engine is
-    /// running as fast as it can, in which case most frames should draw nothing.
+    /// loading or running as fast as it can, in which case most frames should draw nothing.
     pub(crate) fn advance_frame(&mut self, at: f64) -> bool {
         // A paint is due after the whole page was drawn, which has used up most of this frame.
         let has_drawn = std::mem::take(&mut self.screen.needs_paint);
@@ -46,6 +47,10 @@ impl Controller {
         let counted_ms = real_ms.clamp(0.0, FRAME_MS_MAX);
         let was_advancing = self.is_advancing();
         let was_rushing = self.session.run.script.is_skipping();
+
+        if !has_drawn {
+            self.continue_loading(BLOCKING_MS);
+        }
 
         // Only one of these may move the moment that is shown.
         let mut is_at_top_speed = false;
@@ -72,7 +77,7 @@ impl Controller {
         if self.plan_deadline_ms().is_some_and(|due_ms| due_ms <= self.platform.clock_ms()) {
             self.screen.schedule.request_full_refresh();
         }
-        is_at_top_speed && self.is_advancing()
+        is_at_top_speed && self.is_advancing() || self.is_loading()
     }
 
     /// Advances the simulation towards `target` for at most `work_ms`. Returns whether it got

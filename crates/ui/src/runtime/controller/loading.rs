@@ -1,7 +1,7 @@
 //! Loads a run, a lesson or a file of payments, one slice at a time.
 //!
 //! Each is played off screen first, which can be slow. A quick load finishes within the command that
-//! started it, and the driver's timer continues a slow one. The page keeps showing the current run,
+//! started it, and a slow one continues in the next frames. The page keeps showing the current run,
 //! with its clock held, until loading succeeds, so a failed or cancelled load changes nothing.
 
 use super::Controller;

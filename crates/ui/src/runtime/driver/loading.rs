@@ -1,5 +1,4 @@
-//! Continues the controller's load between the browser's tasks. A timer does that, because a hidden
-//! tab or frame gets no animation frames.
+//! Continues the controller's load with a timer while no animation frames come, as in a hidden tab.
 
 use super::{Driver, Runtime};
 use crate::model::render_schedule::{BLOCKING_MS, FRAME_MS};
@@ -9,16 +8,17 @@ use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use raftbank_sim::sim::RunError;
 
+/// The time for which a load waits for an animation frame.
+const FRAME_WAIT_MS: u32 = 2 * FRAME_MS;
+
 impl Driver {
-    /// Sets the timer for the next slice, if something is loading.
+    /// Sets the timer for the next slice, if something is loading. A frame withdraws it.
     pub(super) fn request_load(&mut self, runtime: &Runtime) {
         if self.load_timer.is_some() || !self.controller.is_loading() {
             return;
         }
-        // The first slice can be a long one, so the browser draws the progress before it.
-        let delay_ms = if self.controller.screen.needs_paint { 2 * FRAME_MS } else { 0 };
         let runtime = runtime.clone();
-        self.load_timer = Some(Timeout::new(delay_ms, move || {
+        self.load_timer = Some(Timeout::new(FRAME_WAIT_MS, move || {
             runtime.with(|driver| driver.continue_loading(&runtime));
         }));
     }

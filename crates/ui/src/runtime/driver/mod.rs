@@ -66,7 +66,7 @@ pub(crate) struct Driver {
     pub(crate) controller: Controller,
     /// The requested animation frame, if any.
     frame: Option<AnimationFrame>,
-    /// The timer for the next slice of a load, if any.
+    /// The timer that continues a load if no frame comes.
     load_timer: Option<Timeout>,
     diagram: LiveDiagram,
     /// The diagram of the compared branch.
@@ -225,6 +225,7 @@ impl Driver {
     /// Handles one animation frame: lets the controller work, then draws the result.
     fn run_frame(&mut self, at: f64) {
         self.frame = None;
+        self.load_timer = None;
         let is_at_top_speed = self.controller.advance_frame(at);
         if is_at_top_speed {
             self.show_progress();

@@ -5,7 +5,6 @@ use crate::features::lesson::page::StepPage;
 use crate::features::lesson::player::LessonPlayer;
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::Command;
-use crate::model::render_schedule::BLOCKING_MS;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::platform::work::WorkStore;
@@ -91,12 +90,8 @@ impl Controller {
         }
     }
 
-    /// Runs an animation frame, `ms` of real time after the last one. The driver's timer for a load
-    /// comes before it, unless it waits for a paint.
+    /// Runs an animation frame, `ms` of real time after the last one.
     pub(super) fn frame(&mut self, ms: f64) {
-        if !self.screen.needs_paint {
-            self.continue_loading(BLOCKING_MS);
-        }
         self.advance_frame(self.clock.last_frame.unwrap_or_default() + ms);
         self.refresh();
     }

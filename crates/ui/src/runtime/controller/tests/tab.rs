@@ -136,7 +136,7 @@ impl Tab {
             // On another branch, a plan waits for the visitor to return.
             let has_plan = run.branches.is_viewing_live() && run.attacks.is_preparing();
             let is_busy = has_plan || plays_step || (can_commit && is_awaited);
-            if !is_busy || !(self.controller.needs_frame() || self.controller.is_loading()) {
+            if !is_busy || !self.controller.needs_frame() {
                 return;
             }
         }
