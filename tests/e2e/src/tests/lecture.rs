@@ -126,19 +126,20 @@ pub(crate) async fn one_key_returns_from_a_press_to_the_slide(page: &Page) {
 
 pub(crate) async fn space_plays_and_pauses_wherever_the_focus_is(page: &Page) {
     present(page, "lesson=terms&step=2").await;
-    page.button("Server S1").appears().await;
-    page.run("document.querySelector('[data-server=S1]').focus()", vec![]).await;
+    page.sidebar().shows("A partition separates").await;
+    let focus_on_s1 = "document.querySelector('[data-server=S1]').focus()";
+    page.run(focus_on_s1, vec![]).await;
     press(page, Key::Enter).await;
-    page.find("menuitem", "Crash S1").appears().await;
-    press(page, Key::Enter).await;
-    page.button("Server S1, crashed").appears().await;
+    page.find("menuitem", "Crash S1").click().await;
+    page.sidebar().shows("S1 has crashed").await;
+    page.run(focus_on_s1, vec![]).await;
     for (before, after) in [("pause", "play"), ("play", "pause")] {
-        page.main().shows(&format!("Space {before}")).await;
+        page.main().shows(&format!("Space\n{before}")).await;
         page.type_keys(" ").await;
-        page.main().shows(&format!("Space {after}")).await;
+        page.main().shows(&format!("Space\n{after}")).await;
         assert!(!page.find("menu", "Actions for S1").exists().await);
     }
-    assert!(page.button("Server S1, crashed").exists().await);
+    assert_eq!(page.run("return raftbank.state().servers[0].up", vec![]).await, false);
 }
 
 pub(crate) async fn the_lab_is_presented_between_two_lessons(page: &Page) {
