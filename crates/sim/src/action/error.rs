@@ -13,7 +13,7 @@ pub struct TextError {
     pub kind: TextErrorKind,
 }
 
-/// What a [`TextError`] objects to.
+/// The kind of a [`TextError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TextErrorKind {
     /// The line lacks what its syntax needs at this position, so an example would help.

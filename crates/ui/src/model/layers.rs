@@ -1,4 +1,4 @@
-//! What the visitor has opened over the sidebar's own text, as one stack.
+//! The stack of panels, answers and inspectors that the visitor has opened in the sidebar.
 //!
 //! The top layer has the sidebar, and Escape closes it. Opening a layer closes all that could hide it,
 //! so a press never has a hidden result. The crate's README has Escape's whole order.

@@ -1,4 +1,4 @@
-//! What can be selected, opened and highlighted.
+//! The types for the selection, the panels and the highlights.
 //!
 //! There is one selection for the whole page. Every view highlights the selected item, and the
 //! inspector describes it.

@@ -12,7 +12,7 @@ use crate::model::tamper::TamperCommand;
 use crate::model::workspace::WorkspaceCommand;
 use crate::platform::address::{Display, Tool};
 
-/// What a command closes, apart from the layers that it opens over.
+/// The parts of the page that a command closes, other than layers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Closes {
     /// The response to the command before, such as an error.
@@ -41,7 +41,7 @@ enum ClosedTools {
 }
 
 impl Closes {
-    /// What a press closes that concerns the bank, and shows its result where the bank is.
+    /// The parts that are closed for a command whose result appears in the bank.
     const BANK: Self = Self {
         notice: true,
         rescue: false,

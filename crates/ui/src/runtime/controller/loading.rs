@@ -38,7 +38,7 @@ pub(super) enum Loading {
     Payments(Box<Preparation>, Reading),
 }
 
-/// How a run's load has ended. A run that is to become a bank has the ticket of that change.
+/// The outcome of a run's load. A run that is to become a bank has the ticket of that change.
 pub(crate) type Loaded = Result<Option<LoadTicket>, SessionError>;
 
 impl Controller {

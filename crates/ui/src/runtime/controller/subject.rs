@@ -10,7 +10,7 @@ use crate::model::layers::{Layer, Level};
 use crate::model::selection::{Panel, Selection};
 use crate::platform::address::Display;
 
-/// What the sidebar is about. [`Sidebar`](super::Sidebar) has the contents of each.
+/// The sidebar's subject. [`Sidebar`](super::Sidebar) has the contents of each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
     Panel(Panel),

@@ -34,7 +34,7 @@ pub(crate) struct KeptRun {
 pub(crate) enum WayBack {
     /// An entry of the history names it, so Back, Forward or a reload opens it.
     Entry,
-    /// It is a branch of the user's bank that was on screen, so the next page opens it.
+    /// A branch of the user's bank that was on screen. The next page opens it.
     Reload,
     /// The footer of the user's bank offers it.
     Offer,
