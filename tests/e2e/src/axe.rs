@@ -58,5 +58,7 @@ impl Page {
             "width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 500,
         });
         self.devtools("Emulation.setDeviceMetricsOverride", metrics).await;
+        // The page learns of its size in the next frame, and has its old layout until then.
+        self.run("return new Promise(requestAnimationFrame)", vec![]).await;
     }
 }
