@@ -5,6 +5,7 @@ use crate::features::attacks::{Attacker, Attacks};
 use crate::features::story::{Card, Column, Scene, StoryRecord};
 use crate::model::queries::actions::is_cut;
 use crate::model::standing::Headline;
+use crate::testing::play;
 use crate::text::prose::duration;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Endpoint, Map, Rules, ServerId, Set, Span, Time};
@@ -93,7 +94,7 @@ impl Truth {
         let has = |all: &[EventId]| all.iter().any(|event| (events.0..=events.1).contains(event));
         let closed_for = self.closed_for(first, last);
         let is_outcome_true = match outcome {
-            "the bank closed" => before.is_some() && after.is_none(),
+            "the bank closed" | "the leader stepped down" => before.is_some() && after.is_none(),
             "still closed" => before.is_none() && after.is_none(),
             "the bank opened" => before.is_none() && after.is_some(),
             "the bank stayed open" | "caught up" => {
@@ -243,6 +244,16 @@ fn the_standing_keeps_its_word() {
         });
     }
     assert!(paid > 10 && unpaid > 10, "{paid}, {unpaid}");
+}
+
+#[test]
+fn random_faults_are_known_after_more_presses_than_stories_are_kept() {
+    let payments = "Alice: transfer Bob 1; run 20ms; Bob: transfer Alice 1; run 20ms; ".repeat(60);
+    let bank = play(&format!("cluster leader=S1; chaos hostile; {payments}run 1s"));
+    let mut record = StoryRecord::default();
+    record.update(&bank, Attacker::Visitor);
+    let scene = Scene { branches: &bank, record: &record, attacks: &Attacks::default() };
+    assert!(scene.shown(None).unwrap().story.is_chaotic);
 }
 
 #[test]

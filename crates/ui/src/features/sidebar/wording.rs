@@ -7,7 +7,7 @@ use crate::text::prose::{
 };
 use raftbank_bank::base::{ServerId, Time, majority};
 use raftbank_sim::sim::{Simulation, World};
-use raftbank_text::{capitalize, list, plural, sentence};
+use raftbank_text::{list, plural, sentence};
 use raftbank_why::decision::{self, Decisions};
 
 /// The most groups of absent servers that a headline names. Beyond that, it counts them.
@@ -175,6 +175,12 @@ impl Headline {
         })
     }
 
+    /// Says why a member takes no part, if that is so: `S1 has crashed`.
+    pub(crate) fn absence_of(&self, id: ServerId) -> Option<String> {
+        let (reason, _) = self.absent.iter().find(|(_, servers)| servers.contains(&id))?;
+        Some(self.clause(&[id], *reason, Tense::Present))
+    }
+
     /// Says what is the matter with some servers: `S1 and S2 have crashed`.
     fn clause(&self, servers: &[ServerId], reason: Absence, tense: Tense) -> String {
         let (subject, count) = (names(servers), servers.len());
@@ -283,17 +289,13 @@ impl Headline {
     fn why_it_leads(&self, leader: ServerId, world: &World) -> String {
         let view = world.view();
         let mut supporters = view.authority(leader).expect("it can commit").supporters;
-        // A learner could commit nothing even if it were connected.
-        let mut cut_off = self.servers(Absence::CutOff).to_vec();
-        cut_off.retain(|id| supporters.members.is_voter(*id));
         supporters.counted.retain(|id| !self.servers(Absence::OtherChain).contains(id));
         if !supporters.is_quorum() {
             return "In this bank, a server keeps a block that it knows is committed. So too few \
                     can store the leader’s next block."
                 .to_owned();
         }
-        let reached = Vec::from_iter(supporters.counted);
-        let first = if self.absent.is_empty() {
+        if self.absent.is_empty() {
             let term = view.server(leader).and_then(|server| server.term).unwrap_or_default();
             return match self.members {
                 1 => format!(
@@ -304,15 +306,12 @@ impl Headline {
                      follower’s election timeout."
                 ),
             };
-        } else if cut_off.is_empty() {
-            "Committing a block takes a majority, not every server".to_owned()
-        } else {
-            let they = plural(cut_off.len(), "it", "they");
-            format!("{} can’t reach a majority, so {they} can’t commit anything", names(&cut_off))
-        };
-        let are = plural(reached.len(), "is", "are");
-        let majority = list(&reached);
-        format!("{}. {majority} {are} a majority.", capitalize(&first))
+        }
+        let (reached, are) =
+            (list(&supporters.counted), plural(supporters.counted.len(), "is", "are"));
+        format!(
+            "Committing a block takes a majority, not every server. {reached} {are} a majority."
+        )
     }
 }
 

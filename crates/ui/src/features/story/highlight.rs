@@ -33,6 +33,8 @@ pub(crate) struct Highlight {
 pub(crate) enum Topic {
     /// The sentence before the first highlight of a request.
     Asking,
+    /// The same if something holds the request up, such as an election.
+    Delay,
     /// The same in any other story that is still going on.
     Opening,
     /// The sentence of a story that needs no highlight.
@@ -59,13 +61,14 @@ pub(crate) enum Topic {
 impl Highlight {
     /// Whether it takes the large sentence, and does not only add to one of the highlights that are `told`.
     pub(super) fn is_new_after(&self, told: &[Self]) -> bool {
-        !self.recounts(told.last())
+        !self.updates(told.last())
             && !told.iter().any(|highlight| highlight.decision.clone().join_next(&self.decision))
     }
 
-    /// Whether it counts a block's copies again, and so replaces the highlight before.
-    pub(super) fn recounts(&self, before: Option<&Self>) -> bool {
-        self.topic == Topic::Stranded && before.is_some_and(|before| before.topic == self.topic)
+    /// Whether it replaces the highlight before, as a new count of a block's copies or one more retry does.
+    pub(super) fn updates(&self, before: Option<&Self>) -> bool {
+        matches!(self.topic, Topic::Stranded | Topic::Retry)
+            && before.is_some_and(|before| before.topic == self.topic)
     }
 }
 
@@ -73,7 +76,7 @@ impl Topic {
     /// Ranks it for a story that has more highlights than lines. The lightest are left out.
     pub(super) fn weight(self) -> u8 {
         match self {
-            Self::Asking | Self::Opening | Self::Standing => 0,
+            Self::Asking | Self::Delay | Self::Opening | Self::Standing => 0,
             Self::Timeout | Self::Recovery | Self::Mining => 0,
             Self::CatchUp | Self::Snapshot | Self::Commit => 1,
             _ => 2,
@@ -165,7 +168,7 @@ impl Selector<'_> {
         let topic = match &decision.kind {
             Kind::Campaigns { cause, .. } => {
                 use Campaign::{Nudge, Timeout, Transfer};
-                matches!(cause, Timeout(Some(_)) | Nudge | Transfer(_)).then_some(Topic::Timeout)?
+                matches!(cause, Timeout(_) | Nudge | Transfer(_)).then_some(Topic::Timeout)?
             }
             Kind::Wins { .. } => Topic::Win,
             Kind::StepsDown { role: Role::Leader, .. } => Topic::StepDown,
@@ -198,7 +201,7 @@ impl Selector<'_> {
         let is_by_another = last.decision.clone().join_next(decision);
         match topic {
             Topic::Timeout | Topic::CatchUp | Topic::Defect | Topic::Snapshot => is_by_another,
-            Topic::Retry | Topic::Repeat => false,
+            Topic::Repeat => false,
             _ => last.decision.kind != decision.kind || is_by_another,
         }
     }
@@ -209,10 +212,9 @@ impl Selector<'_> {
 
     /// Whether the story began with a closed bank, and with neither a request nor a fault.
     fn may_reopen(&self) -> bool {
-        let before = self.source.service.at(EventId(self.story.first.0.saturating_sub(1)));
         self.story.asked().is_none()
             && !self.story.is_about_fault()
-            && !before.is_some_and(Service::is_open)
+            && !self.story.service_before(self.source.service).is_some_and(Service::is_open)
     }
 
     /// Whether a server has mined the story's own payment.

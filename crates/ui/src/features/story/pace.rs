@@ -134,8 +134,10 @@ impl Reader {
         self.hold.get_or_insert_with(|| {
             let (topic, explanation) = shown.large(&highlights, progress);
             let reading_ms = match self.readings.get(&topic).copied().unwrap_or_default() {
-                // Each of these two topics has several sentences.
-                _ if matches!(topic, Topic::Opening | Topic::Standing) => explanation.reading_ms(),
+                // Each of these topics has several sentences.
+                _ if matches!(topic, Topic::Delay | Topic::Opening | Topic::Standing) => {
+                    explanation.reading_ms()
+                }
                 0 => explanation.reading_ms(),
                 1..READINGS_MAX => (explanation.reading_ms() * SECOND_READING).max(FAMILIAR_MS),
                 _ => FAMILIAR_MS,

@@ -10,7 +10,7 @@ use raftbank_bank::bank::{Request, RequestId, Verdict};
 use raftbank_bank::base::{Map, ServerId, Set, Time};
 use raftbank_bank::client::{self, RequestState, Status};
 use raftbank_bank::server::Fact;
-use raftbank_sim::sim::history::{BranchId, Branches, History};
+use raftbank_sim::sim::history::{BranchId, Branches, History, Service, ServiceChanges};
 use raftbank_sim::sim::{Action, Chaos, World};
 use raftbank_sim::trace::{Event, EventId, EventKind};
 
@@ -105,7 +105,7 @@ impl Story {
     /// S1 overwrites block 8".
     pub(super) fn sets_aside(&self, highlight: &Highlight) -> bool {
         match highlight.topic {
-            Topic::StepDown | Topic::Snapshot => self.asked().is_some(),
+            Topic::Win | Topic::StepDown | Topic::Snapshot => self.asked().is_some(),
             Topic::Overwrite | Topic::CatchUp => {
                 self.asked().is_some()
                     || (self.is_about_fault() && self.highlights.is_empty())
@@ -123,6 +123,11 @@ impl Story {
         };
         matches!(&self.opening, Opening::Presses(presses) if presses.titles.len() == self.highlights.len())
             && self.highlights.iter().all(is_other)
+    }
+
+    /// Returns the service just before it began, if the run's history reaches back that far.
+    pub(super) fn service_before(&self, changes: &ServiceChanges) -> Option<Service> {
+        changes.at(EventId(self.first.0.saturating_sub(1)))
     }
 
     pub(super) fn is_about_fault(&self) -> bool {
@@ -222,6 +227,9 @@ impl BranchStories {
         let skipped = action_events.get(first_kept).filter(|_| first_kept > self.actions);
         let unread = skipped.map_or(0, |event| event.0 - 1).max(trace.forgotten());
         let has_gap = unread > self.read.0;
+        world.actions()[self.actions..first_kept]
+            .iter()
+            .for_each(|old| self.note_chaos(&old.action));
         self.actions = first_kept;
 
         let mut awaited = awaited(&self.all, self.read);
@@ -268,8 +276,12 @@ impl BranchStories {
         let titles = vec![(event, run.describe(position..position + 1))];
         let presses = Presses { first: position, family: run.family(position), titles };
         self.begin(Opening::Presses(presses), event, stamped.at);
-        if let Action::Chaos { strength } = stamped.action {
-            self.current().is_chaotic = strength != Chaos::Off;
+        self.note_chaos(&stamped.action);
+    }
+
+    fn note_chaos(&mut self, action: &Action) {
+        if let Action::Chaos { strength } = action {
+            self.current().is_chaotic = *strength != Chaos::Off;
         }
     }
 
@@ -405,9 +417,6 @@ impl Asked {
 }
 
 /// Finds a request that its client still remembers.
-pub(super) fn remembered(
-    world: &World,
-    is_it: impl Fn(&RequestState) -> bool,
-) -> Option<RequestState> {
+fn remembered(world: &World, is_it: impl Fn(&RequestState) -> bool) -> Option<RequestState> {
     world.clients().flat_map(|client| client.requests()).find(|state| is_it(state)).cloned()
 }

@@ -4,9 +4,9 @@
 use super::highlight::{Highlight, Topic};
 use super::record::{Opening, Story, StoryRecord, awaited};
 use crate::features::attacks::{Attacks, Finding, turn_of};
-use crate::model::standing::{Awaited, Headline, running};
-use raftbank_bank::bank::RequestId;
-use raftbank_bank::base::{Endpoint, ServerId, Span};
+use crate::model::standing::{Awaited, Claim, Headline, running};
+use raftbank_bank::bank::{Operation, Request, RequestId};
+use raftbank_bank::base::{Endpoint, Rule, ServerId, Span};
 use raftbank_bank::client::RequestState;
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
@@ -56,7 +56,7 @@ pub(crate) enum Expected {
     Election,
     /// The result of this server's campaign against a leader that works.
     Campaign(ServerId),
-    /// The election timeouts of these followers, which still believe in a leader that they cannot hear.
+    /// The election timeouts of these followers, which cannot hear the leader.
     Timeout(Vec<ServerId>),
     /// A server in the leader's reach has yet to follow it, or is behind.
     CatchUp,
@@ -96,8 +96,8 @@ impl<'a> Scene<'a> {
 }
 
 impl ShownStory<'_> {
-    /// Lists its highlights. Equal decisions of several servers are one, and a later count of a
-    /// block's copies replaces the earlier one.
+    /// Lists its highlights. Equal decisions of several servers are one, and an update replaces
+    /// the highlight before.
     pub(crate) fn highlights(&self) -> Vec<Highlight> {
         self.joined(&self.story.highlights)
     }
@@ -109,7 +109,7 @@ impl ShownStory<'_> {
     fn joined(&self, recorded: &[Highlight]) -> Vec<Highlight> {
         let mut highlights: Vec<Highlight> = Vec::new();
         for highlight in recorded.iter().take_while(|highlight| highlight.event <= self.last) {
-            highlights.pop_if(|last| highlight.recounts(Some(last)));
+            highlights.pop_if(|last| highlight.updates(Some(last)));
             if !highlights.iter_mut().any(|earlier| earlier.decision.join_next(&highlight.decision))
             {
                 highlights.push(highlight.clone());
@@ -129,7 +129,7 @@ impl ShownStory<'_> {
     /// Returns `None` if the run's history no longer reaches back to it.
     pub(crate) fn availability(&self) -> Option<Availability> {
         let changes = self.scene.branches.viewed().history().service();
-        let before = changes.at(EventId(self.story.first.0.saturating_sub(1)))?;
+        let before = self.story.service_before(changes)?;
         let mut closed_for: Option<Span> = None;
         let mut reopened_at = None;
         for change in changes.back_from(self.last) {
@@ -194,20 +194,29 @@ impl ShownStory<'_> {
     /// Works out whether more is to come. An earlier story is over, even if its request is not.
     pub(crate) fn progress(&self) -> Progress {
         let world = self.scene.world();
-        let is_request = self.story.asked().is_some();
-        if !self.is_current || self.answered().is_some() || (self.story.is_chaotic && !is_request) {
+        let request = self.story.asked().map(|asked| &asked.request);
+        if !self.is_current
+            || self.answered().is_some()
+            || (self.story.is_chaotic && request.is_none())
+        {
             return Progress::Over;
         }
-        let expected = match Headline::of(world).service {
-            Service::Stopped => return Progress::Stuck,
-            _ if is_request => Some(Expected::Reply),
+        let headline = Headline::of(world);
+        let expected = match headline.service {
+            Service::Stopped
+                if request.is_none_or(|request| needs_open_bank(world, &headline, request)) =>
+            {
+                return Progress::Stuck;
+            }
+            Service::Stopped => Some(Expected::Reply),
+            _ if request.is_some() => Some(Expected::Reply),
             Service::Electing => Some(Expected::Election),
-            Service::Open(_) => self.expected_of_open_bank(),
+            Service::Open(leader) => self.expected_of_open_bank(leader),
         };
         expected.map_or(Progress::Over, Progress::Going)
     }
 
-    fn expected_of_open_bank(&self) -> Option<Expected> {
+    fn expected_of_open_bank(&self, leader: ServerId) -> Option<Expected> {
         let (world, stories) = (self.scene.world(), self.scene.record.stories(self.scene.branches));
         if !self.story.is_about_fault() && !awaited(stories, self.last).is_empty() {
             return Some(Expected::Reply);
@@ -230,7 +239,7 @@ impl ShownStory<'_> {
         }
         if self.story.is_about_fault() {
             let silent = Vec::from_iter(
-                voters().filter(|server| misses_leader(world, server)).map(Server::id),
+                voters().filter(|server| misses_leader(world, server, leader)).map(Server::id),
             );
             let has_highlights =
                 self.story.highlights.first().is_some_and(|highlight| highlight.event <= self.last);
@@ -244,12 +253,18 @@ impl ShownStory<'_> {
     }
 }
 
-/// Whether a follower has a leader whose messages no longer reach it.
-fn misses_leader(world: &World, follower: &Server) -> bool {
-    let leader = follower.raft().leader().filter(|leader| *leader != follower.id());
-    leader.is_some_and(|leader| {
-        let link =
-            world.channel().passes(Endpoint::Server(leader), Endpoint::Server(follower.id()));
-        link.is_err() || world.server(leader).is_none()
-    })
+/// Whether a server is a follower that the leader's messages do not reach.
+fn misses_leader(world: &World, server: &Server, leader: ServerId) -> bool {
+    let (from, to) = (Endpoint::Server(leader), Endpoint::Server(server.id()));
+    server.raft().role() == Role::Follower && world.channel().passes(from, to).is_err()
+}
+
+/// Whether a request gets no reply from a bank that has stopped.
+fn needs_open_bank(world: &World, headline: &Headline, request: &Request) -> bool {
+    // Any server refuses a request that can never be valid.
+    let is_invalid = running(world).any(|server| server.committed_ledger().vet(request).is_err());
+    // A leader that ignores payments still reads balances.
+    let may_read = matches!(headline.leadership, Claim::Leads(_))
+        || !world.config().rules.is_on(Rule::ReadConfirmation);
+    !(is_invalid || (request.operation == Operation::Balance && may_read))
 }

@@ -1,7 +1,7 @@
 //! The sentences of a story that are no decisions: its title, its opening, its ending and its question.
 
 use super::highlight::{Highlight, Topic, leading};
-use super::record::{Asked, FAILURES_MAX, Opening, remembered};
+use super::record::{Asked, FAILURES_MAX, Opening};
 use super::shown::{Availability, Expected, Progress, ShownStory};
 use crate::features::attacks::{self, Finding};
 use crate::features::tracker;
@@ -16,11 +16,13 @@ use raftbank_bank::client::{RequestState, Status};
 use raftbank_scenario::Target;
 use raftbank_sim::sim::history::Service;
 use raftbank_text::{capitalize, list, plural};
-use raftbank_why::decision::Tense;
+use raftbank_why::decision::{Kind, Tense};
 
 /// The outcome and the sentence of a story that the run's history has forgotten.
 const NOT_ON_RECORD: &str = "not on record";
 const FORGOTTEN: &str = "Not on record.";
+
+const BALANCE_NEEDS_MAJORITY: &str = "A balance needs a majority too. Without one, no server can be sure that it has the latest payments.";
 
 impl ShownStory<'_> {
     pub(super) fn title(&self) -> String {
@@ -47,19 +49,8 @@ impl ShownStory<'_> {
         if let Some(highlight) = leading(highlights, progress) {
             return (highlight.topic, highlight.decision.wording(Tense::Present).into());
         }
-        let world = self.scene.world();
         let opening = match (&self.story.opening, progress) {
-            (Opening::Request(asked), Progress::Stuck)
-                if asked.request.operation == Operation::Balance
-                    && !matches!(Headline::of(world).leadership, Claim::Leads(_)) =>
-            {
-                let reason = "A balance needs a majority too. Without one, no server can be sure that it has the latest payments.";
-                return (Topic::Standing, Explanation::plain(&unanswered(asked), reason));
-            }
-            (Opening::Request(asked), Progress::Stuck) if world.leaders().next().is_none() => {
-                return (Topic::Standing, self.with_standing(&unanswered(asked)));
-            }
-            (Opening::Request(asked), _) => return (Topic::Asking, self.asking(asked)),
+            (Opening::Request(asked), _) => return self.asking(asked, progress),
             (Opening::Start, _) if let Some(report) = &self.scene.record.recovery => {
                 return (Topic::Recovery, report.clone());
             }
@@ -73,14 +64,45 @@ impl ShownStory<'_> {
         (Topic::Opening, opening)
     }
 
-    fn asking(&self, Asked { request, to, .. }: &Asked) -> Explanation {
+    /// Tells a request on which nothing is decided yet, with what holds it up.
+    fn asking(
+        &self,
+        Asked { request, to, .. }: &Asked,
+        progress: &Progress,
+    ) -> (Topic, Explanation) {
         let client = request.id.client;
-        match to {
+        let say = |circumstance: &str, reason: &str| match to {
             Some(to) => {
-                Explanation::pointing(Target::Server(*to), &format!("{client} asks [{to}]."), "")
+                let headline = format!("{client} asks [{to}]{circumstance}.");
+                Explanation::pointing(Target::Server(*to), &headline, reason)
             }
-            None => Explanation::plain(&format!("{client} asks the bank."), ""),
-        }
+            None => Explanation::plain(&format!("{client} asks the bank{circumstance}."), reason),
+        };
+        let was_electing = self.availability().is_some_and(|bank| bank.before == Service::Electing);
+        let delay = match progress {
+            Progress::Stuck => {
+                let reason = match request.operation {
+                    Operation::Balance => BALANCE_NEEDS_MAJORITY.to_owned(),
+                    Operation::Transfer { .. } => self.reason_for_standing(),
+                };
+                say(", but the bank is closed", &reason)
+            }
+            Progress::Going(_) if let Some(absence) = to.and_then(|to| self.unseen_absence(to)) => {
+                say("", &format!("{absence} If no reply comes, it asks another server."))
+            }
+            Progress::Going(_) if was_electing => say(
+                " during an election",
+                "Only a leader can take a request. So this one has to wait for the winner, or be sent again.",
+            ),
+            _ => return (Topic::Asking, say("", "")),
+        };
+        (Topic::Delay, delay)
+    }
+
+    /// Says why a server will probably not answer, if it takes no part.
+    fn unseen_absence(&self, asked: ServerId) -> Option<String> {
+        let absence = Headline::of(self.scene.world()).absence_of(asked)?;
+        Some(format!("{absence}, but a client cannot see that."))
     }
 
     /// Words the opening as a line above the later highlights, if it says more than the title.
@@ -130,79 +152,49 @@ impl ShownStory<'_> {
         } else {
             availability.is_some_and(|availability| availability.after.is_open())
         };
-        self.with_standing(match (was_open, is_open) {
+        let statement = match (was_open, is_open) {
             _ if availability.is_none() => FORGOTTEN,
             (true, true) => "The bank stays open.",
             (true, false) => "The bank has closed.",
             (false, true) => "The bank has opened.",
             (false, false) => "The bank is still closed.",
-        })
+        };
+        Explanation::plain(statement, &self.reason_for_standing())
     }
 
-    /// Gives a statement the reason for the bank's standing. That is known only for the present.
-    fn with_standing(&self, statement: &str) -> Explanation {
+    /// Explains the bank's standing. The reason is known only for the present.
+    fn reason_for_standing(&self) -> String {
         let simulation = self.scene.branches.shown();
         let reason = self.is_current.then(|| Headline::of(simulation.world()).reason(simulation));
-        Explanation::plain(statement, &reason.unwrap_or_default())
+        reason.unwrap_or_default()
     }
 
     /// Lists the small lines below the large sentence.
     pub(super) fn notes(&self, highlights: &[Highlight], progress: &Progress) -> Vec<String> {
-        let background = self.availability().zip(highlights.last()).and_then(|(bank, last)| {
-            match self.story.asked() {
-                Some(asked) => self.request_note(asked.request.id, bank, last),
-                None => self.press_note(bank, last, progress),
-            }
-        });
+        let background = match self.story.asked() {
+            _ if !self.is_current => None,
+            Some(asked) => self.request_note(asked.request.id, highlights.last()),
+            None => highlights.last().and_then(|last| self.press_note(last, progress)),
+        };
         let aside = self.latest_aside().map(|aside| aside.decision.wording(Tense::Past).statement);
         let aside = aside.map(|statement| format!("Meanwhile: {statement}"));
         [self.failure_line(highlights), background, aside].into_iter().flatten().collect()
     }
 
-    /// Says what a request waits for, where its last highlight does not.
-    fn request_note(&self, id: RequestId, bank: Availability, last: &Highlight) -> Option<String> {
-        let client = id.client;
-        match bank.after {
-            _ if !self.is_current => None,
+    /// Explains a reply that leaves out an earlier payment, or a retry that will not help.
+    fn request_note(&self, id: RequestId, last: Option<&Highlight>) -> Option<String> {
+        match last?.decision.kind {
             _ if self.answered().is_some() => self
                 .has_earlier_request(id)
-                .then(|| format!("An earlier request of {client}’s still waits.")),
-            Service::Open(leader)
-                if last.topic == Topic::Mining && last.decision.servers == [leader] =>
-            {
-                Some(format!("{leader} waits until the followers’ replies reach it."))
-            }
-            Service::Open(leader) if last.topic == Topic::Win => self.wait_after_win(id, leader),
+                .then(|| format!("An earlier request of {}’s still waits.", id.client)),
+            Kind::Retries { to, .. } => self.unseen_absence(to),
             _ => None,
         }
     }
 
-    /// Says why a request is still without a reply, although there is a leader again.
-    fn wait_after_win(&self, id: RequestId, leader: ServerId) -> Option<String> {
-        let (world, client) = (self.scene.world(), id.client);
-        let state = remembered(world, |state| state.request.id == id)?;
-        let raft = world.server(leader)?.raft();
-        let is_new = raft.log().term_at(raft.commit()) != Some(raft.term());
-        Some(match state.last_target? {
-            asked if world.server(asked).is_none() => {
-                format!("{client} asked {asked}, which is down, and will soon try another server.")
-            }
-            _ if is_new && state.request.operation == Operation::Balance => {
-                format!("{leader} may answer only once it has committed a block of its own.")
-            }
-            _ => {
-                format!("{client} had to wait for a leader, and will ask again if no reply comes.")
-            }
-        })
-    }
-
     /// Relates a press to the bank's standing, where neither its last highlight nor its ending does.
-    fn press_note(
-        &self,
-        bank: Availability,
-        last: &Highlight,
-        progress: &Progress,
-    ) -> Option<String> {
+    fn press_note(&self, last: &Highlight, progress: &Progress) -> Option<String> {
+        let bank = self.availability()?;
         let note = match (bank.before, progress) {
             (Service::Electing, _)
                 if self.story.is_about_fault() && bank.after != Service::Stopped =>
@@ -310,6 +302,9 @@ impl ShownStory<'_> {
             _ if self.story.is_chaotic => ("amid random faults", Tone::Plain),
             (_, None) => (NOT_ON_RECORD, Tone::Plain),
             (_, Some(Availability { before, after, closed_for })) => match (before, after) {
+                (Service::Open(_), Service::Electing) if has(Topic::StepDown) => {
+                    ("the leader stepped down", Tone::Open)
+                }
                 (Service::Open(_), Service::Electing | Service::Stopped) => {
                     ("the bank closed", Tone::Open)
                 }
@@ -372,9 +367,10 @@ impl ShownStory<'_> {
                 ("Can there be two leaders?", "two_leaders_at_once")
             }
             _ if *progress == Progress::Stuck => ("Why more than half?", "why_more_than_half"),
-            None | Some(Topic::Asking | Topic::Opening | Topic::Standing | Topic::Stranded) => {
-                ("Why more than half?", "why_more_than_half")
-            }
+            None
+            | Some(
+                Topic::Asking | Topic::Delay | Topic::Opening | Topic::Standing | Topic::Stranded,
+            ) => ("Why more than half?", "why_more_than_half"),
             Some(Topic::Timeout) => ("What is a term?", "terms"),
             Some(Topic::Win) => ("Who may lead?", "who_may_lead"),
             Some(Topic::StepDown) => ("Why step down?", "step_down"),
@@ -391,10 +387,6 @@ impl ShownStory<'_> {
             Some(Topic::Balance) => ("Can a balance be stale?", "reading_is_harder_than_it_looks"),
         })
     }
-}
-
-fn unanswered(asked: &Asked) -> String {
-    format!("No server can answer {}.", asked.request.id.client)
 }
 
 fn reply(state: &RequestState) -> String {

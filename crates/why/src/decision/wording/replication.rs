@@ -33,7 +33,7 @@ impl Speaker<'_> {
         };
         say(
             format!("{payments} into "),
-            "The block counts only once a majority has acknowledged it.",
+            &format!("It counts once {} hears that a majority has it.", self.server()),
         )
         .in_paper("5.3")
         .in_code("on_client_request")

@@ -67,7 +67,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S2; partition S2 S3 | S1 S4 S5; run 2s; crash S2
           The bank is open. S1 leads. S3 is cut off, and S2 has crashed.
           At 0.323 s, the bank was open. S1 led. S3 was cut off, and S2 had crashed.
-          S3 can’t reach a majority, so it can’t commit anything. S1, S4 and S5 are a majority.
+          Committing a block takes a majority, not every server. S1, S4 and S5 are a majority.
         cluster leader=S2; cut S1 -> S2
           The bank is open. S2 leads. S2 cannot hear S1.
           At 0.323 s, the bank was open. S2 led. S2 could not hear S1.
@@ -103,7 +103,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5
           The bank is open. S1 leads. Four servers are unavailable.
           At 0.323 s, the bank was open. S1 led. Four servers were unavailable.
-          S2 and S3 can’t reach a majority, so they can’t commit anything. S1, S6, S7, S8 and S9 are a majority.
+          Committing a block takes a majority, not every server. S1, S6, S7, S8 and S9 are a majority.
         cluster servers=2 leader=S1; crash S1; crash S2
           The bank is closed. Both servers are down.
           At 0.323 s, the bank was closed. Both servers were down.

@@ -66,7 +66,7 @@ fn notable_events_are_listed_and_the_selection_is_highlighted() {
           0.469 S2: committed block 1. S3 has acknowledged a copy. With its own, that makes two of three, a majority. Only now may the block change the balances.
         * 1.000 Alice: asked S3 to pay Bob 10 (#1)
         * 1.026 S3: forwarded Alice’s request to S2. Only a leader adds blocks, and S2 is the one that it follows.
-        * 1.157 S2: mined Alice’s payment into block 2. The block counts only once a majority has acknowledged it.
+        * 1.157 S2: mined Alice’s payment into block 2. It counts once S2 hears that a majority has it.
         * 1.172 S3: accepted block 2 from S2. A follower takes what its leader sends, if it continues the log. S3’s block 1 matched the leader’s, so the logs agree up to there.
         * 1.178 S1: accepted block 2 from S2. A follower takes what its leader sends, if it continues the log. S1’s block 1 matched the leader’s, so the logs agree up to there.
           1.192 S2: committed block 2. S3 has acknowledged a copy. With its own, that makes two of three, a majority. Only now may the block change the balances.

@@ -267,6 +267,51 @@ fn a_request_keeps_its_story_while_an_earlier_press_plays_out() {
 }
 
 #[test]
+fn a_request_that_is_held_up_says_by_what() {
+    for (presses, hold_up) in [
+        ("crash $L; Bob: balance via $1", "during an election. Only a leader"),
+        ("crash $L; Bob: transfer Alice 10 via $1", "during an election. Only a leader"),
+        ("crash $L; Bob: transfer Alice 10 via $L", "has crashed, but a client cannot see"),
+        ("isolate $1; Bob: balance via $1", "is cut off, but a client cannot see"),
+        ("crash $1; crash $2; crash $3; Bob: balance via $L", "closed. A balance needs"),
+        ("crash $1; crash $2; crash $3; Bob: transfer Alice 1 via $L", "closed. Electing"),
+    ] {
+        let mut visit = Visit::new(signed(5), 7);
+        presses.split("; ").for_each(|press| visit.press(press));
+        let sights = visit.watch();
+        assert!(sights[0].1.explanation.text().contains(hold_up), "{}", text(&sights[0].1));
+        for (_, card) in &sights {
+            assert!(!card.explanation.headline.contains("election for"), "{}", text(card));
+        }
+    }
+}
+
+#[test]
+fn a_request_that_needs_no_majority_is_not_said_to_wait_for_one() {
+    let reads_alone =
+        Config { rules: signed(3).rules.without(Rule::ReadConfirmation), ..signed(3) };
+    for (config, presses) in [
+        (signed(3), "crash $1; crash $2; Bob: transfer Alice 5000 via $L"),
+        (signed(3), "lie $L ignore-payments; Bob: balance via $L"),
+        (reads_alone, "crash $1; crash $2; Bob: balance via $L"),
+    ] {
+        let sights = Visit::new(config, 7).tell(presses);
+        let told = Vec::from_iter(sights.iter().map(|(_, card)| text(card))).join("\n");
+        assert!(told.contains("Bob has the reply") && !told.contains("waits until"), "{told}");
+    }
+}
+
+#[test]
+fn a_follower_that_knows_no_leader_times_out_when_it_is_cut_off() {
+    let mut visit = Visit::new(signed(5), 7);
+    visit.tell("crash $1");
+    visit.press("restart $1");
+    visit.press("isolate $1");
+    let (_, card) = visit.watch().pop().unwrap();
+    assert!(card.explanation.reason.starts_with("It heard from no leader"), "{}", text(&card));
+}
+
+#[test]
 fn a_restart_is_not_told_by_a_block_that_is_on_its_way_to_all() {
     let mut visit = Visit::new(signed(5), 7);
     visit.tell("crash $1; Alice: transfer Bob 10 via $L");
@@ -292,7 +337,6 @@ fn a_restart_is_not_told_by_a_block_that_is_on_its_way_to_all() {
 #[test]
 fn a_note_says_what_the_large_sentence_leaves_open() {
     for (presses, note) in [
-        ("Alice: transfer Bob 10", "waits until the followers’ replies reach it."),
         (
             "crash $L; crash $1; crash $2; restart $1",
             "The bank opens once the next election has a winner.",
@@ -301,8 +345,7 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
-        ("crash $L; Bob: balance via $1", "once it has committed a block of its own."),
-        ("crash $L; Alice: transfer Bob 10 via $1", "will ask again if no reply comes."),
+        ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
         (
             "crash $L; Bob: balance via $1; crash $2",
             "this press left enough servers for an election.",
