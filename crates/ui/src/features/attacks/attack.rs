@@ -176,16 +176,15 @@ impl<'a> Attack<'a> {
         }
     }
 
-    /// Names the victims, the leader first: `S2, the leader, and S3`.
+    /// Names the victims, the leader first: `S2, the leader`, or `S2 (the leader) and S3`.
     fn victim_names(&self) -> String {
         let Some(leader) = self.leader.map(|led| led.leader) else { return names(&self.victims) };
         let others: Vec<_> = self.victims.iter().filter(|id| **id != leader).collect();
-        let others = match others[..] {
-            [] => String::new(),
-            [other] => format!(", and {other}"),
-            _ => format!(", and {}", count_in_words(others.len(), "other")),
-        };
-        format!("{leader}, the leader{others}")
+        match others[..] {
+            [] => format!("{leader}, the leader"),
+            [other] => format!("{leader} (the leader) and {other}"),
+            _ => format!("{leader} (the leader) and {}", count_in_words(others.len(), "other")),
+        }
     }
 }
 

@@ -65,10 +65,9 @@ impl<'a> Presses<'a> {
         }
     }
 
-    /// Whether an action may join a story of this family that ends with the action before.
+    /// Whether an action is of a family whose actions may share a story.
     pub(crate) fn continues(&self, family: Family, position: usize) -> bool {
-        self.redraws_partition(position)
-            || (family != Family::Other && family == self.family(position))
+        family != Family::Other && family == self.family(position)
     }
 
     /// Whether an action changes the partition that the one before has made, as *Join* does after *Cut off*.

@@ -100,7 +100,7 @@ impl Card {
                 .asked()
                 .map(|asked| (asked.request.id, shown.outcome(&highlights))),
             lines: lines(opening, earlier),
-            notes: shown.notes(&highlights, &progress),
+            notes: shown.notes(&highlights),
             ending: shown.ending(&highlights, &progress),
             offer: match progress {
                 _ if !shown.is_current => {

@@ -265,8 +265,14 @@ impl BranchStories {
             highlight.topic == Topic::Recovery
                 || (highlight.topic == Topic::Timeout && run.redraws_partition(position))
         };
+        // A story that has stopped the bank has had its ending.
+        let is_stopped = |service| service == Some(Service::Stopped);
+        let has_ended = is_stopped(history.service().at(EventId(event.0 - 1)))
+            && !is_stopped(story.service_before(history.service()))
+            && stamped.at > story.begun_at;
         if let Opening::Presses(presses) = &mut story.opening
-            && run.continues(presses.family, position)
+            && (run.redraws_partition(position)
+                || (!has_ended && run.continues(presses.family, position)))
             && story.highlights.iter().all(is_undecided)
         {
             presses.titles.push((event, run.describe(presses.first..position + 1)));

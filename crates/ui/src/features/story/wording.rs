@@ -170,11 +170,12 @@ impl ShownStory<'_> {
     }
 
     /// Lists the small lines below the large sentence.
-    pub(super) fn notes(&self, highlights: &[Highlight], progress: &Progress) -> Vec<String> {
+    pub(super) fn notes(&self, highlights: &[Highlight]) -> Vec<String> {
         let background = match self.story.asked() {
             _ if !self.is_current => None,
             Some(asked) => self.request_note(asked.request.id, highlights.last()),
-            None => highlights.last().and_then(|last| self.press_note(last, progress)),
+            None if highlights.is_empty() => None,
+            None => self.press_note(),
         };
         let aside = self.latest_aside().map(|aside| aside.decision.wording(Tense::Past).statement);
         let aside = aside.map(|statement| format!("Meanwhile: {statement}"));
@@ -192,24 +193,20 @@ impl ShownStory<'_> {
         }
     }
 
-    /// Relates a press to the bank's standing, where neither its last highlight nor its ending does.
-    fn press_note(&self, last: &Highlight, progress: &Progress) -> Option<String> {
-        let bank = self.availability()?;
-        let note = match (bank.before, progress) {
-            (Service::Electing, _)
-                if self.story.is_about_fault() && bank.after != Service::Stopped =>
-            {
-                "The bank was already closed, and this press left enough servers for an election."
+    /// Relates a press to the bank's standing, which a decision does not mention.
+    fn press_note(&self) -> Option<String> {
+        let Availability { before, after, .. } = self.availability()?;
+        let view = self.scene.world().view();
+        let (anchor, result) = match (before, after) {
+            (_, Service::Electing) => {
+                (*view.connected_voters().first()?, "the bank can open after an election")
             }
-            (_, Progress::Going(Expected::Election)) if last.topic != Topic::Timeout => {
-                "The bank opens once the next election has a winner."
-            }
-            (Service::Stopped, Progress::Going(_)) if bank.after.is_open() => {
-                "A leader can commit with a majority again, so the bank has opened."
-            }
+            (Service::Stopped, Service::Open(leader)) => (leader, "the bank has opened"),
             _ => return None,
         };
-        Some(note.to_owned())
+        let majority = view.reach(anchor)?.counted;
+        let are = plural(majority.len(), "is", "are");
+        Some(format!("{} {are} a majority, so {result}.", list(&majority)))
     }
 
     /// Counts the failed elections, unless they are those of a server that an earlier press has cut off.

@@ -339,17 +339,13 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
     for (presses, note) in [
         (
             "crash $L; crash $1; crash $2; restart $1",
-            "The bank opens once the next election has a winner.",
+            "are a majority, so the bank can open after an election.",
         ),
         (
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
         ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
-        (
-            "crash $L; Bob: balance via $1; crash $2",
-            "this press left enough servers for an election.",
-        ),
         (
             "crash $1; Bob: balance via $1; Bob: balance via $L",
             "An earlier request of Bob’s still waits.",
