@@ -89,8 +89,12 @@ pub(crate) async fn every_story_can_be_seen(page: &Page) {
     page.wait_until("all are listed", has_all).await;
     page.assert_accessible("html", "all stories").await;
 
+    page.run("document.querySelector('aside').scrollTop = 150", vec![]).await;
     page.run("document.querySelector('.stories li button').click()", vec![]).await;
     page.region("Story").shows("You crashed S1").await;
+    let is_at_top =
+        async || page.run("return document.querySelector('aside').scrollTop", vec![]).await == 0;
+    page.wait_until("the sidebar is back at its top", is_at_top).await;
     others.shows("You restarted S1").await;
     page.region("Story").button("Replay").click().await;
     page.button("Pause").appears().await;

@@ -6,6 +6,7 @@ use crate::features::sidebar::component::{explained, further_reading};
 use crate::model::command::Command;
 use crate::model::selection::Selection;
 use crate::model::story_line::{Line, Outcome, Tone};
+use crate::platform::browser;
 use crate::widgets::close_button;
 use crate::widgets::press::press;
 use std::rc::Rc;
@@ -21,10 +22,13 @@ pub(crate) struct Props {
 pub(crate) fn ColumnView(Props { column, send }: &Props) -> Html {
     let Column { card, others, listed } = &**column;
     let wants_all = use_state_eq(|| false);
-    // Another story needs the room again.
+    // Another story needs the room again, and is read from the top.
     use_effect_with((card.title.clone(), others.len()), {
         let wants_all = wants_all.setter();
-        move |_| wants_all.set(false)
+        move |_| {
+            wants_all.set(false);
+            browser::scroll_to_start("aside.sidebar");
+        }
     });
     let is_whole = *wants_all;
     let onclick = move |_| wants_all.set(!is_whole);
