@@ -79,10 +79,10 @@ impl<'a> Presses<'a> {
     pub(crate) fn describe(&self, positions: Range<usize>) -> String {
         let mut parts: Vec<Part> = Vec::new();
         for position in positions.clone() {
-            let is_redrawn = position > positions.start && self.redraws_partition(position);
-            parts.pop_if(|_| is_redrawn);
+            let split = self.split(positions.start, position);
+            parts.pop_if(|_| split.is_some());
             let part = match self.attack_at(position) {
-                _ if let Some(words) = self.regrouping(positions.start, position) => {
+                _ if let Some(words) = split.or_else(|| self.join(position)) => {
                     Some(Part::Words(words))
                 }
                 Some(attack) if attack.start == position => Some(Part::Attack(Attack::of(
@@ -146,25 +146,24 @@ impl<'a> Presses<'a> {
         }))
     }
 
-    /// Words a partition that brings servers together. If a story that began at `first` has split a whole
-    /// network in two, only its result counts.
-    fn regrouping(&self, first: usize, position: usize) -> Option<String> {
-        let (before, mut after) =
-            (self.groups_before(position)?, self.groups_before(position + 1)?);
-        let is_new = |group: &&Vec<ServerId>| {
-            !before.iter().any(|old| group.iter().all(|id| old.contains(id)))
-        };
-        after.sort_by_key(Vec::len);
-        match &after[..] {
-            _ if !matches!(self.actions()[position].action, Action::Partition { .. }) => None,
-            [few, _] if self.groups_before(first).is_none() => {
-                Some(format!("cut off {}", list(few)))
-            }
-            _ => Some(format!(
-                "put {} together, apart from the rest",
-                list(after.iter().find(is_new)?)
-            )),
-        }
+    /// Words the result of several partitions from `first` on, if they have split a whole network in two.
+    fn split(&self, first: usize, position: usize) -> Option<String> {
+        let was_whole = self.redraws_partition(position) && self.groups_before(first).is_none();
+        let groups =
+            self.groups_before(position + 1).filter(|groups| was_whole && groups.len() == 2)?;
+        Some(format!("cut off {}", list(groups.iter().min_by_key(|group| group.len())?)))
+    }
+
+    /// Words a partition that adds servers to a group.
+    fn join(&self, position: usize) -> Option<String> {
+        let (before, after) = (self.groups_before(position)?, self.groups_before(position + 1)?);
+        after.iter().find_map(|group| {
+            let whole = before.iter().filter(|old| old.iter().all(|id| group.contains(id)));
+            let home = whole.max_by_key(|old| old.len())?;
+            let (hosts, guests): (Vec<ServerId>, Vec<_>) =
+                group.iter().partition(|id| home.contains(id));
+            (!guests.is_empty()).then(|| format!("let {} join {}", list(guests), list(hosts)))
+        })
     }
 
     /// Returns the groups of servers that the actions before a position have left, if there is a partition.

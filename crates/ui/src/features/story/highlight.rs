@@ -73,6 +73,11 @@ impl Highlight {
 }
 
 impl Topic {
+    /// Whether it only prepares for a result.
+    fn is_early(self) -> bool {
+        matches!(self, Self::Timeout | Self::Recovery)
+    }
+
     /// Ranks it for a story that has more highlights than lines. The lightest are left out.
     pub(super) fn weight(self) -> u8 {
         match self {
@@ -84,13 +89,13 @@ impl Topic {
     }
 }
 
-/// Returns the highlight that has the large sentence. A restart that leaves the bank closed has none,
-/// because the server has long moved on, and the news is that it did not help.
+/// Returns the highlight that has the large sentence. A restart or a timeout in a bank that has stopped
+/// does not, because its server has long moved on, and the news is that it did not help.
 pub(super) fn leading<'a>(
     highlights: &'a [Highlight],
     progress: &Progress,
 ) -> Option<&'a Highlight> {
-    highlights.last().filter(|last| last.topic != Topic::Recovery || *progress != Progress::Stuck)
+    highlights.last().filter(|last| !last.topic.is_early() || *progress != Progress::Stuck)
 }
 
 /// A run, or a copy of it that is played ahead.
@@ -238,10 +243,8 @@ impl Selector<'_> {
 
     /// Whether a timeout is the first thing that a press has led to. One that can lead nowhere is not told.
     fn awaits_timeout(&self, event: &Event) -> bool {
-        let is_early =
-            |highlight: &Highlight| matches!(highlight.topic, Topic::Timeout | Topic::Recovery);
         matches!(self.story.opening, Opening::Presses(_))
-            && self.story.highlights.iter().all(is_early)
+            && self.story.highlights.iter().all(|highlight| highlight.topic.is_early())
             && !self.story.has_faded(event.at, self.source.world)
             && self.service(event) != Some(Service::Stopped)
     }

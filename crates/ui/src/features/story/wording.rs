@@ -177,18 +177,28 @@ impl ShownStory<'_> {
             None if highlights.is_empty() => None,
             None => self.press_note(),
         };
-        let aside = self.latest_aside().map(|aside| aside.decision.wording(Tense::Past).statement);
-        let aside = aside.map(|statement| format!("Meanwhile: {statement}"));
-        [self.failure_line(highlights), background, aside].into_iter().flatten().collect()
+        // Below a press's own later decision, it would read as one more result of that press.
+        let is_overtaken = |aside: &Highlight| {
+            self.story.asked().is_none()
+                && highlights.last().is_some_and(|last| last.event > aside.event)
+        };
+        let aside = self.latest_aside().filter(|aside| !is_overtaken(aside));
+        let aside = aside
+            .map(|aside| format!("Meanwhile: {}", aside.decision.wording(Tense::Past).statement));
+        [self.failure_line(highlights), aside, background].into_iter().flatten().collect()
     }
 
-    /// Explains a reply that leaves out an earlier payment, or a retry that will not help.
+    /// Adds what a request's large sentence cannot know: what has become of its server, or of the election.
     fn request_note(&self, id: RequestId, last: Option<&Highlight>) -> Option<String> {
-        match last?.decision.kind {
+        let Availability { before, after, .. } = self.availability()?;
+        match (last.map(|last| &last.decision.kind), before, after) {
             _ if self.answered().is_some() => self
                 .has_earlier_request(id)
                 .then(|| format!("An earlier request of {}’s still waits.", id.client)),
-            Kind::Retries { to, .. } => self.unseen_absence(to),
+            (Some(Kind::Retries { to, .. }), ..) => self.unseen_absence(*to),
+            (None, Service::Electing, Service::Open(leader)) => {
+                Some(format!("The request can go on now, as soon as {leader} has it."))
+            }
             _ => None,
         }
     }
@@ -202,6 +212,13 @@ impl ShownStory<'_> {
                 (*view.connected_voters().first()?, "the bank can open after an election")
             }
             (Service::Stopped, Service::Open(leader)) => (leader, "the bank has opened"),
+            (Service::Electing, Service::Open(_))
+                if matches!(self.story.opening, Opening::Presses(_)) =>
+            {
+                return Some(
+                    "The servers were already electing a leader before this press.".into(),
+                );
+            }
             _ => return None,
         };
         let majority = view.reach(anchor)?.counted;

@@ -244,6 +244,26 @@ fn a_partition_by_cut_off_and_join_is_one_story_and_one_fault() {
 }
 
 #[test]
+fn a_title_names_each_change_of_a_partition() {
+    let mut visit = Visit::new(signed(5), 7);
+    let (_, card) =
+        visit.tell("partition S1 | S2 S3 S4 S5; partition S1 | S2 | S3 S4 S5").pop().unwrap();
+    assert_eq!(card.title, "You cut off S1 and S2");
+    visit.tell("Bob: balance via S3; partition S1 | S2 S3 S4 S5");
+    assert_eq!(visit.column().card.title, "You let S2 join S3, S4 and S5");
+    visit.tell("Bob: balance via S3; partition S1 S2 | S3 S4 S5");
+    assert_eq!(visit.column().card.title, "You let S2 join S1");
+}
+
+#[test]
+fn a_timeout_gives_way_once_the_bank_has_stopped() {
+    let mut visit = Visit::new(signed(5), 7);
+    let (_, card) =
+        visit.tell("partition $1 $2 | $L $3 $4; partition $1 $2 | $3 | $L $4").pop().unwrap();
+    assert_eq!(card.explanation.headline, "The bank has closed.");
+}
+
+#[test]
 fn a_waiting_request_does_not_take_over_the_story_of_a_fault() {
     let mut visit = Visit::new(signed(5), 7);
     visit.press("Alice: transfer Bob 10 via $L");
@@ -345,6 +365,8 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
+        ("crash $L; Bob: balance via $1", "can go on now, as soon as S2 has it."),
+        ("crash $L; Bob: balance via $1; crash $3", "electing a leader before this press."),
         ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
         (
             "crash $1; Bob: balance via $1; Bob: balance via $L",
@@ -353,7 +375,11 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
     ] {
         let mut visit = Visit::new(signed(5), 7);
         presses.split("; ").for_each(|press| visit.press(press));
-        let notes = Vec::from_iter(visit.watch().into_iter().flat_map(|(_, card)| card.notes));
+        let mut notes = BTreeSet::new();
+        for _ in 0..400 {
+            visit.tab.frame(FRAME_MS);
+            notes.extend(visit.column().card.notes);
+        }
         assert!(notes.iter().any(|shown| shown.ends_with(note)), "{presses}: {notes:?}");
     }
 }

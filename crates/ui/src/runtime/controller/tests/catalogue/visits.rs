@@ -68,6 +68,7 @@ pub(super) const VISITS: &[Visit] = &[
     visit(5, "pay; crash $1; crash $2; crash $3; pay; reload; wait 2000"),
     visit(3, "pay; crash $L; wait 1500; look back"),
     visit(3, "load 20/s; wait 500"),
+    visit(5, "crash $L; Bob: balance via $1; crash $2; wait 1500"),
     visit(5, "crash $L; Alice: transfer Bob 10 via $1; wait 1500"),
     visit(5, "crash $1; Bob: balance via $1; Bob: balance via $L; wait 300"),
     visit(5, "press Partition; wait 2000; pay; heal; Bob: balance; wait 500"),
