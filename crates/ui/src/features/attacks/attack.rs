@@ -183,6 +183,7 @@ impl<'a> Attack<'a> {
         match others[..] {
             [] => format!("{leader}, the leader"),
             [other] => format!("{leader} (the leader) and {other}"),
+            [one, other] => format!("{leader} (the leader), {one} and {other}"),
             _ => format!("{leader} (the leader) and {}", count_in_words(others.len(), "other")),
         }
     }

@@ -70,11 +70,6 @@ impl<'a> Presses<'a> {
         family != Family::Other && family == self.family(position)
     }
 
-    /// Whether an action changes the partition that the one before has made, as *Join* does after *Cut off*.
-    pub(crate) fn redraws_partition(&self, position: usize) -> bool {
-        attack::redraws_partition(self.actions(), position)
-    }
-
     /// Words the actions at these positions, which share a story.
     pub(crate) fn describe(&self, positions: Range<usize>) -> String {
         let mut parts: Vec<Part> = Vec::new();
@@ -147,8 +142,9 @@ impl<'a> Presses<'a> {
     }
 
     /// Words the result of several partitions from `first` on, if they have split a whole network in two.
-    fn split(&self, first: usize, position: usize) -> Option<String> {
-        let was_whole = self.redraws_partition(position) && self.groups_before(first).is_none();
+    pub(crate) fn split(&self, first: usize, position: usize) -> Option<String> {
+        let was_whole = attack::redraws_partition(self.actions(), position)
+            && self.groups_before(first).is_none();
         let groups =
             self.groups_before(position + 1).filter(|groups| was_whole && groups.len() == 2)?;
         Some(format!("cut off {}", list(groups.iter().min_by_key(|group| group.len())?)))

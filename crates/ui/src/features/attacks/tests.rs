@@ -331,7 +331,7 @@ fn a_row_names_what_a_partition_changed_and_a_repair_has_none() {
         (
             5,
             "members S1-S2-S3; partition S2 S4 S5 | S1 S3",
-            &["You cut off S2 (the leader) and two others."],
+            &["You cut off S2 (the leader), S4 and S5."],
         ),
     ] {
         let mut visit = Visit::new(servers, 42);

@@ -5,6 +5,7 @@
 
 use super::record::{Opening, Story};
 use super::shown::Progress;
+use crate::features::attacks::Family;
 use raftbank_bank::bank::{Reply, RequestId, Verdict};
 use raftbank_bank::base::{Endpoint, Index, ServerId, Set, Time};
 use raftbank_bank::chain::Block;
@@ -74,7 +75,7 @@ impl Highlight {
 
 impl Topic {
     /// Whether it only prepares for a result.
-    fn is_early(self) -> bool {
+    pub(super) fn is_early(self) -> bool {
         matches!(self, Self::Timeout | Self::Recovery)
     }
 
@@ -218,7 +219,7 @@ impl Selector<'_> {
     /// Whether the story began with a closed bank, and with neither a request nor a fault.
     fn may_reopen(&self) -> bool {
         self.story.asked().is_none()
-            && !self.story.is_about_fault()
+            && !self.story.is_about(Family::Fault)
             && !self.story.service_before(self.source.service).is_some_and(Service::is_open)
     }
 
@@ -238,7 +239,7 @@ impl Selector<'_> {
     fn was_missed(&self, index: Index) -> bool {
         let Opening::Presses(presses) = &self.story.opening else { return false };
         let met = self.source.world.circumstances(presses.first);
-        !self.story.is_about_fault() && met.is_some_and(|met| index <= met.commit_index)
+        !self.story.is_about(Family::Fault) && met.is_some_and(|met| index <= met.commit_index)
     }
 
     /// Whether a timeout is the first thing that a press has led to. One that can lead nowhere is not told.

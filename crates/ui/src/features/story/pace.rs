@@ -183,7 +183,8 @@ fn forecast(shown: &ShownStory) -> (Next, Time) {
         };
         let is_new = |event: &Event| {
             selector.highlight(event).is_some_and(|highlight| {
-                highlight.is_new_after(&told) && !shown.story.sets_aside(&highlight)
+                highlight.is_new_after(&told)
+                    && !shown.story.sets_aside(&highlight, history.service())
             })
         };
         if trace.after(read).any(is_new) {

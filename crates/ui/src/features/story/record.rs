@@ -103,12 +103,19 @@ impl Story {
 
     /// Whether a highlight would be misread as the result of its press, as in "Carol's balance check:
     /// S1 overwrites block 8".
-    pub(super) fn sets_aside(&self, highlight: &Highlight) -> bool {
+    pub(super) fn sets_aside(&self, highlight: &Highlight, changes: &ServiceChanges) -> bool {
         match highlight.topic {
-            Topic::Win | Topic::StepDown | Topic::Snapshot => self.asked().is_some(),
+            Topic::Win => {
+                let has_only_restarts =
+                    self.highlights.iter().all(|told| told.topic == Topic::Recovery);
+                let was_under_way =
+                    self.service_before(changes) == Some(Service::Electing) && has_only_restarts;
+                self.asked().is_some() || (self.is_about(Family::Repair) && was_under_way)
+            }
+            Topic::StepDown | Topic::Snapshot => self.asked().is_some(),
             Topic::Overwrite | Topic::CatchUp => {
                 self.asked().is_some()
-                    || (self.is_about_fault() && self.highlights.is_empty())
+                    || (self.is_about(Family::Fault) && self.highlights.is_empty())
                     || self.has_only_restarted_others(&highlight.decision.servers)
             }
             _ => false,
@@ -130,8 +137,8 @@ impl Story {
         changes.at(EventId(self.first.0.saturating_sub(1)))
     }
 
-    pub(super) fn is_about_fault(&self) -> bool {
-        matches!(&self.opening, Opening::Presses(presses) if presses.family == Family::Fault)
+    pub(super) fn is_about(&self, family: Family) -> bool {
+        matches!(&self.opening, Opening::Presses(presses) if presses.family == family)
     }
 
     pub(super) fn asked(&self) -> Option<&Asked> {
@@ -261,19 +268,22 @@ impl BranchStories {
         }
 
         let story = self.current();
-        let is_undecided = |highlight: &Highlight| {
-            highlight.topic == Topic::Recovery
-                || (highlight.topic == Topic::Timeout && run.redraws_partition(position))
+        let first =
+            if let Opening::Presses(presses) = &story.opening { presses.first } else { position };
+        let has_only = |is_allowed: fn(Topic) -> bool| {
+            story.highlights.iter().all(|told| is_allowed(told.topic))
         };
         // A story that has stopped the bank has had its ending.
         let is_stopped = |service| service == Some(Service::Stopped);
         let has_ended = is_stopped(history.service().at(EventId(event.0 - 1)))
             && !is_stopped(story.service_before(history.service()))
             && stamped.at > story.begun_at;
+        let is_undecided =
+            has_only(|topic| topic == Topic::Recovery) && story.failures.is_empty() && !has_ended;
+        // A server that is cut off times out before anybody can let a second one join it.
+        let completes_split = run.split(first, position).is_some() && has_only(Topic::is_early);
         if let Opening::Presses(presses) = &mut story.opening
-            && (run.redraws_partition(position)
-                || (!has_ended && run.continues(presses.family, position)))
-            && story.highlights.iter().all(is_undecided)
+            && (completes_split || (is_undecided && run.continues(presses.family, position)))
         {
             presses.titles.push((event, run.describe(presses.first..position + 1)));
             story.begun_at = stamped.at;
@@ -334,8 +344,11 @@ impl BranchStories {
             self.begin(Opening::Later, event.cause.unwrap_or(event.id), event.at);
         }
         let story = self.current();
-        let highlights =
-            if story.sets_aside(&highlight) { &mut story.asides } else { &mut story.highlights };
+        let highlights = if story.sets_aside(&highlight, source.service) {
+            &mut story.asides
+        } else {
+            &mut story.highlights
+        };
         // A commit is told once its block is applied, which follows the replies in the same turn.
         highlights.insert(
             highlights.partition_point(|other| other.decision.event <= highlight.decision.event),

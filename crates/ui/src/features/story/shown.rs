@@ -3,7 +3,7 @@
 
 use super::highlight::{Highlight, Topic};
 use super::record::{Opening, Story, StoryRecord, awaited};
-use crate::features::attacks::{Attacks, Finding, turn_of};
+use crate::features::attacks::{Attacks, Family, Finding, turn_of};
 use crate::model::standing::{Awaited, Claim, Headline, running};
 use raftbank_bank::bank::{Operation, Request, RequestId};
 use raftbank_bank::base::{Endpoint, Rule, ServerId, Span};
@@ -218,7 +218,7 @@ impl ShownStory<'_> {
 
     fn expected_of_open_bank(&self, leader: ServerId) -> Option<Expected> {
         let (world, stories) = (self.scene.world(), self.scene.record.stories(self.scene.branches));
-        if !self.story.is_about_fault() && !awaited(stories, self.last).is_empty() {
+        if !self.story.is_about(Family::Fault) && !awaited(stories, self.last).is_empty() {
             return Some(Expected::Reply);
         }
         let is_pressed = matches!(self.story.opening, Opening::Presses(_));
@@ -237,7 +237,7 @@ impl ShownStory<'_> {
         if let Some(candidate) = voters().find(|server| may_win(server)) {
             return Some(Expected::Campaign(candidate.id()));
         }
-        if self.story.is_about_fault() {
+        if self.story.is_about(Family::Fault) {
             let silent = Vec::from_iter(
                 voters().filter(|server| misses_leader(world, server, leader)).map(Server::id),
             );

@@ -90,9 +90,9 @@ impl ShownStory<'_> {
             Progress::Going(_) if let Some(absence) = to.and_then(|to| self.unseen_absence(to)) => {
                 say("", &format!("{absence} If no reply comes, it asks another server."))
             }
-            Progress::Going(_) if was_electing => say(
-                " during an election",
-                "Only a leader can take a request. So this one has to wait for the winner, or be sent again.",
+            Progress::Going(_) if was_electing => Explanation::plain(
+                &format!("{client} has no reply yet."),
+                "There was no leader to take the request. It must reach the next one, and is sent again if it gets lost.",
             ),
             _ => return (Topic::Asking, say("", "")),
         };
@@ -171,12 +171,11 @@ impl ShownStory<'_> {
 
     /// Lists the small lines below the large sentence.
     pub(super) fn notes(&self, highlights: &[Highlight]) -> Vec<String> {
-        let background = match self.story.asked() {
-            _ if !self.is_current => None,
-            Some(asked) => self.request_note(asked.request.id, highlights.last()),
-            None if highlights.is_empty() => None,
+        let last = highlights.last().filter(|_| self.is_current);
+        let background = last.and_then(|last| match self.story.asked() {
+            Some(asked) => self.request_note(asked.request.id, last),
             None => self.press_note(),
-        };
+        });
         // Below a press's own later decision, it would read as one more result of that press.
         let is_overtaken = |aside: &Highlight| {
             self.story.asked().is_none()
@@ -188,17 +187,13 @@ impl ShownStory<'_> {
         [self.failure_line(highlights), aside, background].into_iter().flatten().collect()
     }
 
-    /// Adds what a request's large sentence cannot know: what has become of its server, or of the election.
-    fn request_note(&self, id: RequestId, last: Option<&Highlight>) -> Option<String> {
-        let Availability { before, after, .. } = self.availability()?;
-        match (last.map(|last| &last.decision.kind), before, after) {
+    /// Explains a reply that leaves out an earlier payment, or a retry that will not help.
+    fn request_note(&self, id: RequestId, last: &Highlight) -> Option<String> {
+        match last.decision.kind {
             _ if self.answered().is_some() => self
                 .has_earlier_request(id)
                 .then(|| format!("An earlier request of {}’s still waits.", id.client)),
-            (Some(Kind::Retries { to, .. }), ..) => self.unseen_absence(*to),
-            (None, Service::Electing, Service::Open(leader)) => {
-                Some(format!("The request can go on now, as soon as {leader} has it."))
-            }
+            Kind::Retries { to, .. } => self.unseen_absence(to),
             _ => None,
         }
     }
@@ -223,7 +218,7 @@ impl ShownStory<'_> {
         };
         let majority = view.reach(anchor)?.counted;
         let are = plural(majority.len(), "is", "are");
-        Some(format!("{} {are} a majority, so {result}.", list(&majority)))
+        Some(format!("{} {are} enough for a majority, so {result}.", list(&majority)))
     }
 
     /// Counts the failed elections, unless they are those of a server that an earlier press has cut off.

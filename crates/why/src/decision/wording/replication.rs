@@ -66,8 +66,8 @@ impl Speaker<'_> {
                     _ => String::new(),
                 };
                 let reason = format!(
-                    "{terms}Where logs differ, the leader’s wins. {} not committed the old {old}.",
-                    self.number("It had", "They had")
+                    "{terms}Where logs differ, the leader’s wins. {} had not committed the old {old}.",
+                    list(&self.decision.servers)
                 );
                 (format!("{overwrites} {its} {marked} with {leader}’s."), reason, marked)
             }

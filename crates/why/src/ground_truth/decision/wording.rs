@@ -111,15 +111,16 @@ fn outline(decision: &Decision, rules: Rules) -> String {
                 [only] => only.id.client.to_string(),
                 all => when(!all.is_empty(), all.len()),
             };
-            format!("{they} {contents} {} |", block.height())
+            format!("{they} {contents} {} | {}", block.height(), when(!contents.is_empty(), &they))
         }
         Kind::Stores(Store { leader, first, last, replaced }) => {
             let index = first.index;
             let end = replaced.map_or(Some(last.index), |old| old.last).filter(|end| *end != index);
             let reason = match replaced.map(|old| old.first) {
                 Some(OwnEntry::Term(old)) => {
-                    format!("{} {old} {}", when(end.is_some(), index), first.term)
+                    format!("{} {old} {} {they}", when(end.is_some(), index), first.term)
                 }
+                Some(_) => they.clone(),
                 None if index.0 > 1 && rules.is_on(Rule::AppendConsistency) => {
                     format!("{own} {}", index.0 - 1)
                 }

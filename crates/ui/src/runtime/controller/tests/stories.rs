@@ -248,7 +248,10 @@ fn a_title_names_each_change_of_a_partition() {
     let mut visit = Visit::new(signed(5), 7);
     let (_, card) =
         visit.tell("partition S1 | S2 S3 S4 S5; partition S1 | S2 | S3 S4 S5").pop().unwrap();
-    assert_eq!(card.title, "You cut off S1 and S2");
+    assert_eq!(
+        (&*card.title, &*visit.column().others[0].title),
+        ("You cut off S2", "You cut off S1")
+    );
     visit.tell("Bob: balance via S3; partition S1 | S2 S3 S4 S5");
     assert_eq!(visit.column().card.title, "You let S2 join S3, S4 and S5");
     visit.tell("Bob: balance via S3; partition S1 S2 | S3 S4 S5");
@@ -258,9 +261,21 @@ fn a_title_names_each_change_of_a_partition() {
 #[test]
 fn a_timeout_gives_way_once_the_bank_has_stopped() {
     let mut visit = Visit::new(signed(5), 7);
+    visit.tell("crash $2; Bob: balance via $L");
     let (_, card) =
-        visit.tell("partition $1 $2 | $L $3 $4; partition $1 $2 | $3 | $L $4").pop().unwrap();
+        visit.tell("partition $1 | $L $2 $3 $4; partition $1 $3 | $L $2 $4").pop().unwrap();
     assert_eq!(card.explanation.headline, "The bank has closed.");
+    assert!(card.lines[0].contains("timed out"));
+}
+
+#[test]
+fn a_repair_is_not_told_by_an_election_that_was_under_way() {
+    let mut visit = Visit::new(signed(5), 7);
+    visit.tell("crash $1; Bob: balance via $L");
+    ["crash $L", "nudge $2", "restart $1"].into_iter().for_each(|press| visit.press(press));
+    let sights = visit.watch();
+    assert!(sights.iter().all(|(_, card)| card.explanation.headline.starts_with("S1 ")));
+    assert!(text(&sights.last().unwrap().1).contains("S2 leads."));
 }
 
 #[test]
@@ -289,8 +304,8 @@ fn a_request_keeps_its_story_while_an_earlier_press_plays_out() {
 #[test]
 fn a_request_that_is_held_up_says_by_what() {
     for (presses, hold_up) in [
-        ("crash $L; Bob: balance via $1", "during an election. Only a leader"),
-        ("crash $L; Bob: transfer Alice 10 via $1", "during an election. Only a leader"),
+        ("crash $L; Bob: balance via $1", "no reply yet. There was no leader"),
+        ("crash $L; Bob: transfer Alice 10 via $1", "no reply yet. There was no leader"),
         ("crash $L; Bob: transfer Alice 10 via $L", "has crashed, but a client cannot see"),
         ("isolate $1; Bob: balance via $1", "is cut off, but a client cannot see"),
         ("crash $1; crash $2; crash $3; Bob: balance via $L", "closed. A balance needs"),
@@ -359,13 +374,12 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
     for (presses, note) in [
         (
             "crash $L; crash $1; crash $2; restart $1",
-            "are a majority, so the bank can open after an election.",
+            "enough for a majority, so the bank can open after an election.",
         ),
         (
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
-        ("crash $L; Bob: balance via $1", "can go on now, as soon as S2 has it."),
         ("crash $L; Bob: balance via $1; crash $3", "electing a leader before this press."),
         ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
         (
