@@ -158,7 +158,8 @@ impl<'a> Presses<'a> {
             let home = whole.max_by_key(|old| old.len())?;
             let (hosts, guests): (Vec<ServerId>, Vec<_>) =
                 group.iter().partition(|id| home.contains(id));
-            (!guests.is_empty()).then(|| format!("let {} join {}", list(guests), list(hosts)))
+            (!guests.is_empty())
+                .then(|| format!("moved {} to the side of {}", list(guests), list(hosts)))
         })
     }
 

@@ -271,11 +271,27 @@ impl Headline {
                 "A server that hears no heartbeats asks the others for votes. It needs {needed} to \
                  become the leader, and enough servers are in reach."
             ),
-            Claim::NoMajority { .. } => format!(
-                "Electing a leader or committing a block takes a majority of {}. No server can get \
-                 that, so the bank waits instead of risking two chains.",
-                if members.is_joint() { "both the old and the new voters" } else { "the voters" }
-            ),
+            Claim::NoMajority { .. } => {
+                let reaches = view
+                    .up()
+                    .filter(|server| view.is_running(server.id))
+                    .filter_map(|server| view.reach(server.id));
+                let shortfall = match reaches.map(|reach| reach.counted.len()).max() {
+                    Some(most) if self.are_all_voters && most < majority(self.members) => format!(
+                        "{needed} servers that can reach each other, and the largest group has {}",
+                        number(most)
+                    ),
+                    _ if members.is_joint() => {
+                        "a majority of both the old and the new voters, and no server has that"
+                            .to_owned()
+                    }
+                    _ => "a majority of the voters, and no server has that".to_owned(),
+                };
+                format!(
+                    "Electing a leader or committing a block takes {shortfall}. So the bank waits instead \
+                     of risking two chains."
+                )
+            }
             Claim::TooDamaged(_) => {
                 "A server with a damaged disk does not start, or withholds its vote, because it \
                  may lack committed blocks. Too few votes remain."

@@ -202,18 +202,15 @@ impl ShownStory<'_> {
     fn press_note(&self) -> Option<String> {
         let Availability { before, after, .. } = self.availability()?;
         let view = self.scene.world().view();
+        let is_pressed = matches!(self.story.opening, Opening::Presses(_));
         let (anchor, result) = match (before, after) {
+            (Service::Electing, Service::Electing | Service::Open(_)) if is_pressed => {
+                return Some("The bank already needed an election before this press.".into());
+            }
             (_, Service::Electing) => {
                 (*view.connected_voters().first()?, "the bank can open after an election")
             }
             (Service::Stopped, Service::Open(leader)) => (leader, "the bank has opened"),
-            (Service::Electing, Service::Open(_))
-                if matches!(self.story.opening, Opening::Presses(_)) =>
-            {
-                return Some(
-                    "The servers were already electing a leader before this press.".into(),
-                );
-            }
             _ => return None,
         };
         let majority = view.reach(anchor)?.counted;
@@ -228,7 +225,7 @@ impl ShownStory<'_> {
         let is_closed =
             self.availability().is_some_and(|availability| !availability.after.is_open());
         let matters =
-            is_closed || highlights.iter().any(|highlight| highlight.topic == Topic::Timeout);
+            is_closed || highlights.last().is_some_and(|last| last.topic == Topic::Timeout);
         (count > 0 && matters && self.story.asked().is_none())
             .then(|| format!("Failed elections: {count}{more}."))
     }

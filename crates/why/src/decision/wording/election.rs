@@ -243,7 +243,7 @@ impl Speaker<'_> {
             StepDown::LaterTerm { term: later, from, returning } => {
                 let rule = match returning {
                     Some(id) => format!(
-                        "{id} raised its term while it was cut off, which pre-vote would prevent"
+                        "While {id} was cut off, each election that it tried raised its term. Pre-vote would prevent that"
                     ),
                     None => "A server that sees a newer term becomes a follower".to_owned(),
                 };

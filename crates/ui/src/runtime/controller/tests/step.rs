@@ -118,7 +118,7 @@ fn a_returning_server_deposes_the_leader_unless_there_is_a_pre_vote() {
     let deposed = step_to(&mut rejoined(signed(3)), "steps down as leader");
     assert!(
         said(&deposed)
-            .ends_with("S3 raised its term while it was cut off, which pre-vote would prevent.")
+            .ends_with("each election that it tried raised its term. Pre-vote would prevent that.")
     );
     assert_eq!(deposed.reading.lesson, Some(("What is pre-vote?", "pre_vote")));
 

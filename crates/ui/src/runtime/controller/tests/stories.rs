@@ -253,9 +253,9 @@ fn a_title_names_each_change_of_a_partition() {
         ("You cut off S2", "You cut off S1")
     );
     visit.tell("Bob: balance via S3; partition S1 | S2 S3 S4 S5");
-    assert_eq!(visit.column().card.title, "You let S2 join S3, S4 and S5");
+    assert_eq!(visit.column().card.title, "You moved S2 to the side of S3, S4 and S5");
     visit.tell("Bob: balance via S3; partition S1 S2 | S3 S4 S5");
-    assert_eq!(visit.column().card.title, "You let S2 join S1");
+    assert_eq!(visit.column().card.title, "You moved S2 to the side of S1");
 }
 
 #[test]
@@ -380,7 +380,7 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
-        ("crash $L; Bob: balance via $1; crash $3", "electing a leader before this press."),
+        ("crash $L; Bob: balance via $1; crash $3", "needed an election before this press."),
         ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
         (
             "crash $1; Bob: balance via $1; Bob: balance via $L",
