@@ -280,7 +280,7 @@ pub(super) fn step_down(
     Some(Kind::StepsDown { role, term, cause })
 }
 
-/// Finds a server whose requests in the term after `led` could reach no majority, unless a later
+/// Finds a server whose requests in a term after `led` could reach no majority, unless a later
 /// leader has been elected. Of several, it prefers the one that has brought the news.
 fn returning(
     context: &ExplainContext<'_>,
@@ -291,7 +291,7 @@ fn returning(
     if context.is_on(Rule::PreVote) {
         return None;
     }
-    let mut lost: Vec<(ServerId, Endpoint)> = Vec::new();
+    let mut lost: Vec<(ServerId, Term, Endpoint)> = Vec::new();
     for event in context.before(until) {
         match &event.kind {
             EventKind::Server(_, Fact::BecameLeader(won)) if *won > led => return None,
@@ -299,22 +299,23 @@ fn returning(
             EventKind::Dropped(envelope, _) => {
                 if let Some(Message::RequestVote(request)) = raft_message(envelope)
                     && let Endpoint::Server(candidate) = envelope.from
-                    && request.term == led.next()
+                    && request.term > led
                 {
-                    lost.push((candidate, envelope.to));
+                    lost.push((candidate, request.term, envelope.to));
                 }
             }
             _ => {}
         }
     }
     let members = context.members();
-    let is_cut_off = |(candidate, _): &&(ServerId, Endpoint)| {
-        let is_reached = |id: &ServerId| !lost.contains(&(*candidate, Endpoint::Server(*id)));
+    let is_cut_off = |(candidate, term, _): &&(ServerId, Term, Endpoint)| {
+        let is_reached =
+            |id: &ServerId| !lost.contains(&(*candidate, *term, Endpoint::Server(*id)));
         !is_quorum(&members, &members.all().filter(is_reached).collect())
     };
     lost.iter()
         .filter(is_cut_off)
-        .map(|(candidate, _)| *candidate)
+        .map(|(candidate, ..)| *candidate)
         .min_by_key(|id| *id != messenger)
 }
 

@@ -3,7 +3,7 @@
 use super::highlight::{Highlight, Topic, leading};
 use super::record::{Asked, FAILURES_MAX, Opening};
 use super::shown::{Availability, Expected, Progress, ShownStory};
-use crate::features::attacks::{self, Finding};
+use crate::features::attacks::{self, Family, Finding};
 use crate::features::tracker;
 use crate::model::explanation::Explanation;
 use crate::model::standing::{Claim, Headline, Loss};
@@ -202,16 +202,18 @@ impl ShownStory<'_> {
     fn press_note(&self) -> Option<String> {
         let Availability { before, after, .. } = self.availability()?;
         let view = self.scene.world().view();
-        let is_pressed = matches!(self.story.opening, Opening::Presses(_));
-        let (anchor, result) = match (before, after) {
-            (Service::Electing, Service::Electing | Service::Open(_)) if is_pressed => {
-                return Some("The bank already needed an election before this press.".into());
+        let result = match (before, after) {
+            (_, Service::Stopped) => return None,
+            (Service::Electing, _) if self.story.is_about(Family::Fault) => {
+                "this press did not stop the election that was already due"
             }
-            (_, Service::Electing) => {
-                (*view.connected_voters().first()?, "the bank can open after an election")
-            }
-            (Service::Stopped, Service::Open(leader)) => (leader, "the bank has opened"),
-            _ => return None,
+            (_, Service::Electing) => "the bank can open after an election",
+            (Service::Stopped, Service::Open(_)) => "the bank has opened",
+            (_, Service::Open(_)) => return None,
+        };
+        let anchor = match after {
+            Service::Open(leader) => leader,
+            _ => *view.connected_voters().first()?,
         };
         let majority = view.reach(anchor)?.counted;
         let are = plural(majority.len(), "is", "are");

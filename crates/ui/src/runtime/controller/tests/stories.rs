@@ -269,6 +269,14 @@ fn a_timeout_gives_way_once_the_bank_has_stopped() {
 }
 
 #[test]
+fn a_server_that_was_cut_off_before_the_leader_won_is_named_when_it_returns() {
+    let sights = Visit::new(signed(5), 7).tell("isolate $1; Bob: balance via $L; crash $L; heal");
+    assert!(
+        sights.iter().any(|(_, card)| card.explanation.reason.contains("While S1 was cut off"))
+    );
+}
+
+#[test]
 fn a_repair_is_not_told_by_an_election_that_was_under_way() {
     let mut visit = Visit::new(signed(5), 7);
     visit.tell("crash $1; Bob: balance via $L");
@@ -380,7 +388,7 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
-        ("crash $L; Bob: balance via $1; crash $3", "needed an election before this press."),
+        ("crash $L; Bob: balance via $1; crash $3", "the election that was already due."),
         ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
         (
             "crash $1; Bob: balance via $1; Bob: balance via $L",
