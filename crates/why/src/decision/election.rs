@@ -292,10 +292,14 @@ fn returning(
         return None;
     }
     let mut lost: Vec<(ServerId, Term, Endpoint)> = Vec::new();
+    let mut has_own_win = false;
     for event in context.before(until) {
         match &event.kind {
             EventKind::Server(_, Fact::BecameLeader(won)) if *won > led => return None,
-            EventKind::Server(_, Fact::BecameLeader(won)) if *won == led => break,
+            EventKind::Server(_, Fact::BecameLeader(won)) if *won == led => {
+                has_own_win = true;
+                break;
+            }
             EventKind::Dropped(envelope, _) => {
                 if let Some(Message::RequestVote(request)) = raft_message(envelope)
                     && let Endpoint::Server(candidate) = envelope.from
@@ -307,6 +311,8 @@ fn returning(
             _ => {}
         }
     }
+    // A trace that begins later may have forgotten a successor.
+    lost.retain(|(_, term, _)| has_own_win || *term == led.next());
     let members = context.members();
     let is_cut_off = |(candidate, term, _): &&(ServerId, Term, Endpoint)| {
         let is_reached =

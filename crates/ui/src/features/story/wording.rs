@@ -205,7 +205,7 @@ impl ShownStory<'_> {
         let result = match (before, after) {
             (_, Service::Stopped) => return None,
             (Service::Electing, _) if self.story.is_about(Family::Fault) => {
-                "this press did not stop the election that was already due"
+                "a leader can be elected. The bank had closed before this press"
             }
             (_, Service::Electing) => "the bank can open after an election",
             (Service::Stopped, Service::Open(_)) => "the bank has opened",

@@ -63,7 +63,7 @@ impl Speaker<'_> {
             }
             Verdict::Balance { committed, height, .. } => {
                 let check = if self.is_on(Rule::ReadConfirmation) {
-                    "A majority has confirmed who leads, so no other leader can have later payments."
+                    "Any server may answer, once a majority has confirmed that it misses no payment."
                 } else {
                     "The rule to confirm who leads is off, so a newer leader may have later payments."
                 };

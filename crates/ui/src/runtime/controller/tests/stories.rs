@@ -388,7 +388,7 @@ fn a_note_says_what_the_large_sentence_leaves_open() {
             "crash $1; crash $2; crash $3; Alice: transfer Bob 10 via $L; restart $1",
             "so the bank has opened.",
         ),
-        ("crash $L; Bob: balance via $1; crash $3", "the election that was already due."),
+        ("crash $L; Bob: balance via $1; crash $3", "had closed before this press."),
         ("isolate $L; isolate $2; Alice: transfer Bob 10 via $L", "but a client cannot see that."),
         (
             "crash $1; Bob: balance via $1; Bob: balance via $L",
