@@ -159,7 +159,7 @@ impl<'a> Presses<'a> {
             let (hosts, guests): (Vec<ServerId>, Vec<_>) =
                 group.iter().partition(|id| home.contains(id));
             (!guests.is_empty())
-                .then(|| format!("moved {} to the side of {}", list(guests), list(hosts)))
+                .then(|| format!("connected {} to {} only", list(guests), list(hosts)))
         })
     }
 

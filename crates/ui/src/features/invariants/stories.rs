@@ -95,7 +95,7 @@ impl Truth {
         let closed_for = self.closed_for(first, last);
         let is_outcome_true = match outcome {
             "the bank closed" | "the leader stepped down" => before.is_some() && after.is_none(),
-            "still closed" => before.is_none() && after.is_none(),
+            "the bank stayed closed" => before.is_none() && after.is_none(),
             "the bank opened" => before.is_none() && after.is_some(),
             "the bank stayed open" | "caught up" => {
                 before.is_some() && before == after && closed_for.is_none()

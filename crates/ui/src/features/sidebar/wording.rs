@@ -278,7 +278,7 @@ impl Headline {
                     .filter_map(|server| view.reach(server.id));
                 let shortfall = match reaches.map(|reach| reach.counted.len()).max() {
                     Some(most) if self.are_all_voters && most < majority(self.members) => format!(
-                        "{needed} servers that can reach each other, and the largest group has {}",
+                        "{needed} running servers that can reach each other, and no group has more than {} running",
                         number(most)
                     ),
                     _ if members.is_joint() => {

@@ -92,7 +92,7 @@ impl ShownStory<'_> {
             }
             Progress::Going(_) if was_electing => Explanation::plain(
                 &format!("{client} has no reply yet."),
-                "There was no leader to take the request. It must reach the next one, and is sent again if it gets lost.",
+                "There was no leader when the request was sent, and it needs one. A client asks again until it gets a reply.",
             ),
             _ => return (Topic::Asking, say("", "")),
         };
@@ -316,7 +316,7 @@ impl ShownStory<'_> {
                 (Service::Open(_), Service::Electing | Service::Stopped) => {
                     ("the bank closed", Tone::Open)
                 }
-                (_, Service::Electing | Service::Stopped) => ("still closed", Tone::Open),
+                (_, Service::Electing | Service::Stopped) => ("the bank stayed closed", Tone::Open),
                 _ if has(Topic::Overwrite) => ("a fork ended", Tone::Plain),
                 _ if self.rival(highlights).is_some() => ("two leaders", Tone::Plain),
                 _ if matches!(self.story.opening, Opening::Start) => {

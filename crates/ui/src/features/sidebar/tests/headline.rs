@@ -87,7 +87,7 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S1; members S1-S2; run 2s; crash S2
           The bank is closed. One of two members is up, and it takes two.
           At 0.323 s, the bank was closed. One of two members was up, and it took two.
-          Electing a leader or committing a block takes two servers that can reach each other, and the largest group has one. So the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes two running servers that can reach each other, and no group has more than one running. So the bank waits instead of risking two chains.
         cluster leader=S2; pause S2
           The bank is closed. The majority has no leader yet. S2 is paused.
           At 0.323 s, the bank was closed. The majority had no leader yet. S2 was paused.
@@ -95,11 +95,11 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5
           The bank is closed. The network is cut, and no server can reach a majority.
           At 0.323 s, the bank was closed. The network was cut, and no server could reach a majority.
-          Electing a leader or committing a block takes three servers that can reach each other, and the largest group has two. So the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes three running servers that can reach each other, and no group has more than two running. So the bank waits instead of risking two chains.
         cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s
           The bank is closed. The network is cut, and no server can reach a majority.
           At 0.323 s, the bank was closed. The network was cut, and no server could reach a majority.
-          Electing a leader or committing a block takes three servers that can reach each other, and the largest group has two. So the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes three running servers that can reach each other, and no group has more than two running. So the bank waits instead of risking two chains.
         cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5
           The bank is open. S1 leads. Four servers are unavailable.
           At 0.323 s, the bank was open. S1 led. Four servers were unavailable.
@@ -111,10 +111,10 @@ fn the_headline_describes_only_the_cluster() {
         cluster leader=S1; crash S1; crash S3; crash S4
           The bank is closed. Two of five servers are up, and it takes three.
           At 0.323 s, the bank was closed. Two of five servers were up, and it took three.
-          Electing a leader or committing a block takes three servers that can reach each other, and the largest group has two. So the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes three running servers that can reach each other, and no group has more than two running. So the bank waits instead of risking two chains.
         cluster leader=S2; crash S1; crash S3; pause S4
           The bank is closed. Two of five servers are running, and it takes three.
           At 0.323 s, the bank was closed. Two of five servers were running, and it took three.
-          Electing a leader or committing a block takes three servers that can reach each other, and the largest group has two. So the bank waits instead of risking two chains.
+          Electing a leader or committing a block takes three running servers that can reach each other, and no group has more than two running. So the bank waits instead of risking two chains.
     "#]].assert_eq(&lines.concat().replace('\u{a0}', " "));
 }

@@ -253,9 +253,9 @@ fn a_title_names_each_change_of_a_partition() {
         ("You cut off S2", "You cut off S1")
     );
     visit.tell("Bob: balance via S3; partition S1 | S2 S3 S4 S5");
-    assert_eq!(visit.column().card.title, "You moved S2 to the side of S3, S4 and S5");
+    assert_eq!(visit.column().card.title, "You connected S2 to S3, S4 and S5 only");
     visit.tell("Bob: balance via S3; partition S1 S2 | S3 S4 S5");
-    assert_eq!(visit.column().card.title, "You moved S2 to the side of S1");
+    assert_eq!(visit.column().card.title, "You connected S2 to S1 only");
 }
 
 #[test]
