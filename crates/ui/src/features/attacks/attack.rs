@@ -106,15 +106,15 @@ impl<'a> Attack<'a> {
     }
 
     /// Whether another attack does the same to other servers, so that one predicate can name them all.
+    /// That names the leader first, which would hide that it was hit last.
     pub(super) fn absorbs(&self, other: &Self) -> bool {
         let is_same = std::mem::discriminant(self.action) == std::mem::discriminant(other.action);
         let is_plain = |attack: &Self| !attack.victims.is_empty() && !attack.is_power_cut;
-        is_same && is_plain(self) && is_plain(other)
+        is_same && is_plain(self) && is_plain(other) && other.leader.is_none()
     }
 
     pub(super) fn absorb(&mut self, other: Self) {
         self.victims.extend(other.victims);
-        self.leader = self.leader.or(other.leader);
     }
 
     /// Says what the attacker did: `crashed S2, the leader`.

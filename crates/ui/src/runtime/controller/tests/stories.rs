@@ -244,6 +244,12 @@ fn a_partition_by_cut_off_and_join_is_one_story_and_one_fault() {
 }
 
 #[test]
+fn a_title_keeps_the_order_of_its_presses() {
+    let (_, card) = Visit::new(signed(5), 7).tell("crash $1; crash $L").pop().unwrap();
+    assert_eq!(card.title, "You crashed S1, then crashed S5, the leader");
+}
+
+#[test]
 fn a_title_names_each_change_of_a_partition() {
     let mut visit = Visit::new(signed(5), 7);
     let (_, card) =
