@@ -8,6 +8,7 @@ use super::highlight::{Selector, Source, Topic};
 use super::record::awaited;
 use super::shown::{Expected, Progress, ShownStory};
 use crate::features::timeline::auto_speed::{Pace, STEPS_AHEAD_MAX};
+use crate::model::standing::Awaited;
 use raftbank_bank::base::{Map, Time};
 use raftbank_bank::client;
 use raftbank_sim::sim::history::{BranchId, LEAD_IN};
@@ -168,6 +169,8 @@ fn forecast(shown: &ShownStory) -> (Next, Time) {
     let (told, awaited) = (shown.highlights(), awaited(stories, shown.last));
     let (mut world, mut service) = (scene.world().clone(), history.service().latest());
     let mut trace = recent_events(history.tip().trace());
+    // A server may rejoin without a highlight. The opening then gives way to the bank's standing.
+    let awaits_rejoin = told.is_empty() && shown.progress() == Progress::Going(Expected::CatchUp);
     for _ in 0..STEPS_AHEAD_MAX {
         let read = trace.last_id();
         if !world.step() {
@@ -187,7 +190,7 @@ fn forecast(shown: &ShownStory) -> (Next, Time) {
                     && !shown.story.sets_aside(&highlight, history.service())
             })
         };
-        if trace.after(read).any(is_new) {
+        if trace.after(read).any(is_new) || (awaits_rejoin && Awaited::of(&world).is_none()) {
             return (Next::Highlight, world.now());
         } else if trace.after(read).any(is_reply) {
             return (Next::Reply, world.now());
