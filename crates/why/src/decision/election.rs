@@ -313,10 +313,10 @@ fn returning(
     }
     // A trace that begins later may have forgotten a successor.
     lost.retain(|(_, term, _)| has_own_win || *term == led.next());
-    let members = context.members();
+    let (members, dropped) = (context.members(), Set::from_iter(lost.iter().copied()));
     let is_cut_off = |(candidate, term, _): &&(ServerId, Term, Endpoint)| {
         let is_reached =
-            |id: &ServerId| !lost.contains(&(*candidate, *term, Endpoint::Server(*id)));
+            |id: &ServerId| !dropped.contains(&(*candidate, *term, Endpoint::Server(*id)));
         !is_quorum(&members, &members.all().filter(is_reached).collect())
     };
     lost.iter()
